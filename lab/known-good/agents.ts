@@ -90,7 +90,7 @@ function handIn({ turns = [] }: Prompt, commit: Commit, isOwn: (path: string) =>
 /** @param isRefused an earlier brief was, so this one says that the change needs all its files. */
 function briefOf({ commit, entry, toldFailing }: Knowledge, tree: Tree, isRefused: boolean) {
   const { subject } = commit;
-  const paths = commit.paths.filter((path) => !isOffLimits(path, [path]));
+  const paths = commit.paths.filter((path) => !isOffLimits(path));
   const { tests = [], files = [] } = Object.groupBy(paths, (path) =>
     isTestPath(path, tree) ? "tests" : "files",
   );

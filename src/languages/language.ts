@@ -1,6 +1,5 @@
 // Everything that Quorum knows about one language. Each language folder exports one such value.
 import type { Path, Tree } from "../core/tree.ts";
-import type { ManifestFormat } from "./editable-manifests.ts";
 import type { Modules } from "./modules.ts";
 import type { Packaging } from "./packages.ts";
 import type { PublicModuleFinder } from "./public-names.ts";
@@ -51,7 +50,6 @@ export interface LanguageSupport<Name extends string = string> {
   readonly caches?: (tree: Tree) => readonly BuildCache[];
   /** Formatters and linters, in the order in which they run. */
   readonly style?: readonly StyleRow[];
-  readonly editableManifests?: readonly ManifestFormat[];
   /** Adds approved packages to a manifest. */
   readonly packaging?: Packaging;
   /** Set up a new project in a repository without code. */

@@ -168,6 +168,8 @@ export interface ProbeJob {
   readonly library?: Library;
   readonly programs?: readonly string[];
   readonly cache?: ToolCache | undefined;
+  /** The tree without the probe, where that has to edit a manifest. */
+  readonly installsFrom?: Tree;
   /** It runs beside the run's application, on its demo data. */
   readonly isScene?: true;
 }

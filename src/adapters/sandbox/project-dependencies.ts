@@ -1,8 +1,6 @@
 // Gives each job what its project needs: the host's toolchains and the layers of its installs.
 import { no, ok } from "../../core/kernel.ts";
-import { readManifest } from "../../core/red-flags/manifest-edits.ts";
-import { manifestFormatOf } from "../../core/red-flags/test-and-protected-paths.ts";
-import { folderPrefixOf, isSameEntry, selectPaths, type Tree } from "../../core/tree.ts";
+import type { Tree } from "../../core/tree.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";
 import {
   dependencyRepositoriesOf,
@@ -16,11 +14,10 @@ import {
   type SandboxJob,
   type SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
-import { undoScript } from "../../languages/editable-manifests.ts";
 import type { Install } from "../../languages/tooling.ts";
 import { holdFolder, layerIn } from "./install/cache.ts";
 import { environmentOf, runOnline, withoutProxySettings } from "./install/install.ts";
-import { cacheKey, openInstaller, remember } from "./install/installer.ts";
+import { cacheKey, openInstaller } from "./install/installer.ts";
 import { routesOf } from "./install/registries.ts";
 import { unavailableOutcome } from "./job.ts";
 import {
@@ -108,7 +105,6 @@ export function openProjects(
 ): Required<Pick<Sandbox, "run" | "prepare">> {
   const installer = openInstaller(workshop);
   const [serve, browserOf] = [openServices(workshop), openBrowser(workshop.folder)];
-  const activate = openManifestActivation();
   const plan = async (project: SandboxProject, options?: HostingOptions) =>
     planFor(workshop, checkout, project, { ...options, browser: await browserOf(project) });
 
@@ -190,7 +186,7 @@ export function openProjects(
         }
         provisions.push(await library(job, project, releases));
         const provision = combineProvisions(...provisions);
-        if (!job.registries) return await runBuilt(activate(withRefresh(job)), provision, scope);
+        if (!job.registries) return await runBuilt(withRefresh(job), provision, scope);
         const registries = [job, ...installsOf(project)].flatMap((one) => one.registries ?? []);
         // The variables of installs would keep the package manager offline.
         const env = { ...host.provision.env, ...withoutProxySettings(project.recipe?.env) };
@@ -200,33 +196,5 @@ export function openProjects(
         for (const release of releases) release();
       }
     },
-  };
-}
-
-// Lets a job see the entry points and commands that its tree declares and its install lacks. They
-// are written inside the job, so an edit never causes an install, which would have a network.
-
-const manifestsIn = selectPaths((path) => manifestFormatOf(path) !== undefined);
-const undo = `[ ! -e ${undoScript} ] || tac ${undoScript} | sh; rm -f ${undoScript}`;
-
-const activationSteps = (base: Tree, tree: Tree): readonly string[] =>
-  manifestsIn(base).flatMap((path) => {
-    if (isSameEntry(base.get(path), tree.get(path))) return [];
-    const [old, now] = [readManifest(base, path), readManifest(tree, path)];
-    if (!old.ok || !now.ok) return [];
-    const folder = folderPrefixOf(path);
-    const edit = { tree, folder, installed: old.value, edited: now.value };
-    return manifestFormatOf(path)?.activate?.(edit) ?? [];
-  });
-
-function openManifestActivation(): (job: SandboxJob) => SandboxJob {
-  /** A workspace keeps its install, while an agent takes an edit back or tries another version. */
-  const changedWorkspaces = new Map<string, true>();
-  return (job) => {
-    const steps = job.project ? activationSteps(job.project.manifests, job.tree) : [];
-    const name = job.workspace?.name;
-    if (name && steps.length > 0) remember(changedWorkspaces, name, true);
-    const all = name && changedWorkspaces.has(name) ? [undo, ...steps] : steps;
-    return all.length === 0 ? job : { ...job, command: `(${all.join("\n")})\n${job.command}` };
   };
 }

@@ -151,6 +151,8 @@ export interface Unit {
   readonly changesPage?: true;
   /** A command that writes committed files. It runs only in the sandbox, after each answer. */
   readonly generate?: string;
+  /** The command that runs the tests once its protected files have changed. */
+  readonly test?: string;
   /** About how many files get one and the same small change, such as a rename. */
   readonly mechanical?: number;
   /** A new brief, which no person approved, added to `outdated`. */

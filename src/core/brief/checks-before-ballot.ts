@@ -113,8 +113,8 @@ function unitMistakes(
     [!isChild(unit) && files === 0 && !unit.onlyTests, "it needs `files:`"],
     [unit.generate !== undefined && !bounds.runsCommands, "no `generate:` can be run here"],
     [
-      (unit.generate?.length ?? 0) > commandCharsMax,
-      `\`generate:\` may have ${commandCharsMax} characters`,
+      [unit.generate, unit.test].some((one = "") => one.length > commandCharsMax),
+      `\`generate:\` and \`test:\` may have ${commandCharsMax} characters`,
     ],
     [
       !isChild(unit) && mixed.length > 0,

@@ -25,7 +25,7 @@ const keys = [
   ["must", "stays", "quote", "call", "gives", "check", "measure", "contract"],
   ["sections", "unassigned"],
   ["facts", "command", "choice", "open", "likely", "or"],
-  ["generate", "mechanical", "page"],
+  ["generate", "test", "mechanical", "page"],
 ].flat();
 
 /**
@@ -169,13 +169,20 @@ function measureOf(text: string): Measure | null {
 
 const filesOf = (listed: readonly string[]) => listed.map((ref) => ref.replace(/\/\**$/u, ""));
 
-function commandWorkOf(fields: readonly Field[]): Pick<Unit, "generate" | "mechanical"> {
-  const commands = valuesOf(fields, "generate")
-    .map((value) => firstLine(stripFence(value)).replace(/\p{Cc}/gu, " "))
-    .filter(isSomething);
+function commandWorkOf(fields: readonly Field[]): Pick<Unit, "generate" | "test" | "mechanical"> {
+  const commandsAt = (key: string) =>
+    valuesOf(fields, key)
+      .map((value) => firstLine(stripFence(value)).replace(/\p{Cc}/gu, " "))
+      .filter(isSomething);
+  // A path is a slip for `tests:`.
+  const [commands, test] = [
+    commandsAt("generate"),
+    commandsAt("test").find((one) => !/^\S+\.\w+$/u.test(one)),
+  ];
   const mechanical = readCount(firstLine(valueOf(fields, "mechanical"))) ?? 0;
   return {
     ...(commands.length > 0 && { generate: commands.join(" && ") }),
+    ...(test && { test }),
     ...(mechanical > 0 && { mechanical }),
   };
 }

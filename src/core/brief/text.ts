@@ -52,6 +52,7 @@ export function termsOf(unit: Unit): readonly string[] {
   const kinds = [
     unit.onlyTests && !unit.mayFixCode && prompts("onlyTests"),
     generate && prompts("generator", { command: generate }),
+    unit.test && prompts("testCommand", { command: unit.test }),
     unit.duty?.kind === "refactoring"
       ? prompts("refactoring")
       : mechanical && prompts("mechanical", { files: mechanical }),

@@ -15,6 +15,9 @@ onlyTests: >-
 generator: >-
   Quorum runs this after each answer, and adds the files that it writes: {{command}}
 
+testCommand: >-
+  With the change, Quorum runs the tests by this command: {{command}}
+
 refactoring: >-
   Adapt the imports and tests in other files too.
 

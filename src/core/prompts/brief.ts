@@ -60,6 +60,7 @@ export function askBrief(
     "",
     prompts("keysRule") +
       (bounds.runsCommands ? ` ${prompts("generateRule", { commandCharsMax })}` : ""),
+    ...(bounds.runsCommands ? [prompts("testRule")] : []),
     ...(bounds.pageRule ? [bounds.pageRule] : []),
     prompts("openRule"),
     ...(bounds.awaitsApproval ? [prompts("readerRule")] : []),

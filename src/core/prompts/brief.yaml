@@ -25,8 +25,9 @@ requirementsExample: |-
 
 keysRule: >-
   files: the path#symbol or path of all that changes besides tests, new files and documents too,
-  with commas and no folders; none where only tests change. Its authors are shown these. Protected
-  files cannot change. tests: its files that hold only tests, and snapshots that change, or `none`.
+  with commas and no folders; none where only tests change. Its authors are shown these. Name a
+  protected file, such as a manifest or a tool's configuration, exactly if the issue needs it
+  changed. tests: its files that hold only tests, and snapshots that change, or `none`.
 
   Optional: context: what else its authors must see. facts: places and commands that you had to search or
   try, never advice. outdated (one a line): an existing test that asserts what the issue calls wrong; all
@@ -54,6 +55,10 @@ choicesForAuthors: >-
 generateRule: >-
   `generate: npm run codegen` for a command, of at most {{commandCharsMax}} characters, that writes
   committed files which must change.
+
+testRule: >-
+  Only if the issue replaces the test runner, and the test command names the old one: `test: pytest
+  -v`, the command that runs the tests afterwards and names each.
 
 packagesRule: >-
   Only if a unit cannot reasonably do without a new package, give it a line `package:

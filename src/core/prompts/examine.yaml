@@ -105,8 +105,9 @@ tidy: >-
 leftovers: >-
   Then answer two questions. What does the patch leave undone, such as a caller, a template or a document
   that still has the old name or the old way? Search the repository for it. And what in the patch makes a
-  check say less, such as an entry in a baseline or an ignore file, a rule that is switched off, or a test
-  that no longer runs? Finish the first, and remove the cause of the second.
+  check say less, such as an entry in a baseline or an ignore file, a rule that is switched off, a test
+  that no longer runs, or an edit of a manifest or a tool's configuration that the issue does not need?
+  Finish the first, and remove the cause of the second.
 
 restraint: >-
   Make no edit for style or taste. If you would undo an earlier correction or a listed decision, and

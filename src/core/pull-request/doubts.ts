@@ -17,6 +17,7 @@ import {
   unrunSuitesOf,
   usesSandbox,
 } from "../run/unit/terms.ts";
+import { listFirst } from "../text/clip.ts";
 import { isAmendment, isSingle, type PullRequest } from "./state.ts";
 
 /** What the unit's own gate asks a person to approve, and to confirm. */
@@ -58,6 +59,8 @@ const childFlags = (state: UnitState | undefined): readonly string[] =>
 export function defersDoubts(run: Run, i: number): boolean {
   const [state, { config, hasCiAfterMerge }] = [run.units[i], run.started];
   if (!gathersDoubts(run) || outsideFlags(state).length > 0) return false;
+  // Later units would be verified without these tests.
+  if (electedPhaseOf(state)?.proof?.gone) return false;
   // A system that is silent on units may still build the final pull request.
   const reachesMoreCi = hasCiAfterMerge === true || run.ci.silent.length > 0;
   const terms = {
@@ -153,6 +156,8 @@ function weaknessOfUnit(run: Run, i: number): string | null {
   if (state?.phase.kind !== "elected" && state?.phase.kind !== "merged") return null;
   if (!unit || state.skipped !== undefined || !test || !usesSandbox(run)) return null;
   if ((isChild(unit) && !state.manual) || isProofUnit(run.started, unit)) return null;
+  const { gone } = state.phase.proof ?? {};
+  if (gone) return `these no longer run: ${listFirst(gone, 10)}`;
   const whole = weaknessOfRun(run);
   if (whole !== null) return whole;
   const unrun = unrunSuitesOf(run, i).find((suite) => !ciRuns(run, suite));

@@ -28,8 +28,10 @@ export interface ProposedChange {
   readonly unreleased?: readonly string[];
   /** The folder of the run's project, if it has one. */
   readonly folder?: string | undefined;
-  /** The files and folders that the brief names. */
+  /** The files and folders that the brief names, and the protected files that authors need. */
   readonly planned?: readonly string[];
+  /** Its author solves a whole issue, so the brief need not name a build file. */
+  readonly choosesBuildFiles?: boolean;
   readonly testCommand?: string | null;
   /** A generator made all of these changes, in a fresh sandbox. */
   readonly isRegenerated?: boolean;

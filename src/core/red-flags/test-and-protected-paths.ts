@@ -1,6 +1,5 @@
 // What a path is for: a test, a protected file, a build file or a command-line program. Also tells
 // which of the repository's scripts a shell command runs.
-import { hasFile } from "../../languages/manifests.ts";
 import { anyOf, wordSet } from "../../languages/red-flags.ts";
 import { patternsOf, supportedLanguages } from "../../languages/table.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
@@ -235,23 +234,11 @@ export function isBuildFile(path: string): boolean {
   );
 }
 
-const formats = supportedLanguages.flatMap(({ editableManifests = [] }) => editableManifests);
+const offLimits =
+  /^\.github\/quorum\.ya?ml$|(?:^|\/)(?:\.git\/|\.quorum\/|(?:code)?owners(?:_aliases)?$)/iu;
 
-export const manifestFormatOf = (path: string) =>
-  formats.find(({ file }) => path === file || path.endsWith(`/${file}`));
-
-/** True for a `.gitignore` or an existing manifest, unless it belongs to the tests or to a tool. */
-export const isPartlyEditable = (path: string, tree: Tree): boolean =>
-  (/(?:^|\/)\.gitignore$/.test(path) ||
-    (manifestFormatOf(path) !== undefined && hasFile(tree, path))) &&
-  !isTestPath(path) &&
-  !isProtectedPath(folderPrefixOf(path));
-
-/** True for what no agent may write. @param planned the files that the unit's brief names. */
-export const isOffLimits = (path: string, planned: readonly string[] = [], tree?: Tree): boolean =>
-  isProtectedPath(path, tree) &&
-  !(tree && isPartlyEditable(path, tree)) &&
-  !(isBuildFile(path) && planned.includes(path));
+/** True for what no agent may write: Quorum's own settings, and who has to review a change. */
+export const isOffLimits = (path: string): boolean => offLimits.test(path);
 
 const commandFolders = new Set(
   "benches benchmark benchmarks bin cli cmd example examples scripts tools".split(" "),

@@ -23,12 +23,10 @@ import {
 import { codeAfter, codeBefore, firstNewMatch } from "./changed-code.ts";
 import { someOtherSource } from "./entry-points-and-examples.ts";
 import { atFirstChange, type FileReading, type RedFlag, type Switch } from "./flag.ts";
-import { findProtectedPart, findSplitExport, isDeclarativeEdit } from "./manifest-edits.ts";
 import { countMovedLines } from "./moved-code.ts";
 import {
   isBuildFile,
   isOffLimits,
-  isPartlyEditable,
   isProtectedPath,
   isTestPath,
   runsScript,
@@ -263,16 +261,16 @@ export const protectedFiles: RedFlag = {
   id: "protected",
   severity: "spoil",
   rule:
-    "a changed file controls CI, dependencies, tools, code ownership or agents, and is no build " +
-    "file that the brief names, nor an edit that `manifest` covers; " +
-    "or pytest's hooks in a `conftest.py` change",
-  explain: "The answer changed a protected file; Quorum never does. A person can, in a commit.",
-  fix: "Remove your edits of this file and do without them.",
-  raised({ path, planned, before, after, base = before, oldText, newText }) {
-    if (isPartlyEditable(path, base)) return findProtectedPart(base, after, path);
-    if (isOffLimits(path, planned, base)) return `${path} is protected`;
-    const isHooked = /(?:^|\/)conftest\.py$/i.test(path) && hooksIn(oldText) !== hooksIn(newText);
-    return isHooked ? `${path} may get fixtures, but pytest's hooks in it are protected` : null;
+    "Quorum's settings or the code owners change; or a file that controls CI, dependencies, tools " +
+    "or agents does, and neither the plan nor its author says that the issue needs that",
+  explain: "A protected file changed, and the plan does not name it.",
+  fix: "Take that edit back. Only if the issue needs it, add a line `needs file: PATH, why`.",
+  raised({ path, planned = [], choosesBuildFiles, before, base = before, oldText, newText }) {
+    if (isOffLimits(path)) return `${path} is off limits`;
+    if (!isProtectedPath(path, base) || planned.includes(path)) return null;
+    const isChosen =
+      choosesBuildFiles && isBuildFile(path) && hooksIn(oldText) === hooksIn(newText);
+    return isChosen ? null : `${path} is protected, and the plan does not name it`;
   },
 };
 
@@ -293,8 +291,7 @@ export const buildFile: RedFlag = {
   rule:
     "a changed file is a Makefile, a part of one, a justfile, a Taskfile, a Rakefile, a " +
     "`conftest.py`, a template of `.env`, a fixture's manifest, or a script outside the tests " +
-    "that the test command runs; or an export with several targets changes; " +
-    "only a warning for plain fixtures and helpers",
+    "that the test command runs; only a warning for plain fixtures and helpers",
   explain:
     "A build file changed, and it can decide how the tests are built and run. They ran with the " +
     "new one; please check that it still runs them as before.",
@@ -304,8 +301,6 @@ export const buildFile: RedFlag = {
       const found = atFirstChange(`${path} is a build file`, reading);
       return onlyServesTests(reading) ? { ...found, severity: "warn" } : found;
     }
-    const split = findSplitExport(before, reading.after, path);
-    if (split) return atFirstChange(`${path} can give tests another file for "${split}"`, reading);
     const runsTests = runsScript(testCommand ?? "", path) && !isTestPath(path, before);
     return runsTests ? atFirstChange(`${path} runs the tests`, reading) : null;
   },
@@ -314,14 +309,16 @@ export const buildFile: RedFlag = {
 export const manifest: RedFlag = {
   id: "manifest",
   severity: "person",
-  rule: "the editable part of a manifest, a `.gitignore`, `.npmignore` or `MANIFEST.in` changes",
+  rule:
+    "a manifest, a lockfile, a container file, a workflow, the configuration of a tool, or a list " +
+    "of what is ignored or shipped changes",
   explain:
-    "The change edits what the package registers, exports or ships, or what Git ignores; " +
-    "please check that it is meant.",
+    "The change edits a file that decides how the project is installed, checked or run; please " +
+    "read that diff, and check that the issue needs it.",
   raised(reading) {
-    const { path, before, after, base = before } = reading;
+    const { path, before, base = before } = reading;
     const isList = /(?:^|\/)(?:MANIFEST\.in|\.npmignore)$/.test(path) && !isTestPath(path);
-    const isEdited = isList || isDeclarativeEdit(base, after, path);
+    const isEdited = isList || (isProtectedPath(path, base) && !isBuildFile(path));
     return isEdited ? atFirstChange(`${path} is edited`, reading) : null;
   },
 };

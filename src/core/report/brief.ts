@@ -54,6 +54,7 @@ export function unitLines(unit: Unit): readonly string[] {
       ? [`- The same change in about ${many(unit.mechanical, "file")}.`]
       : []),
     ...(unit.generate ? [`- Generator, run in the sandbox: ${code(unit.generate, 1000)}`] : []),
+    ...(unit.test ? [`- **Test command** after the change: ${code(unit.test, 1000)}`] : []),
     ...list("Sections", unit.sections ?? []),
     ...list("**New packages**", (unit.packages ?? []).map(formatPackage)),
     ...list("**Outdated tests** that are rewritten", unit.outdated),

@@ -177,7 +177,7 @@ function testLines(run: Run, i: number): readonly string[] {
   const sha = phase.kind === "elected" ? phase.verifiedOnto : phase.proof && phase.head;
   if (sha === null) return [];
   const where = `${phase.kind === "elected" ? "on top of" : "at"} ${shortSha(sha)}`;
-  const { tests = 0, own = [], runs = 1, red = [] } = phase.proof ?? {};
+  const { tests = 0, own = [], runs = 1, red = [], gone = [] } = phase.proof ?? {};
   const outcome = red.length > 0 ? "ran with no new failure" : "passed";
   const passed = tests > 0 ? `${many(tests, "named test")} ${outcome}` : outcome;
   const test = run.baseTests.findings?.test;
@@ -197,6 +197,8 @@ function testLines(run: Run, i: number): readonly string[] {
       ? ["- Set aside, because they also fail without this change, or pass when repeated:"]
       : []),
     ...fitLines(items(red), 800, () => "  - … and more"),
+    ...(gone.length > 0 ? ["- These ran before the change, and no longer do:"] : []),
+    ...fitLines(items(gone), 8000, (left) => `  - … and ${left} more`),
   ];
 }
 

@@ -369,6 +369,8 @@ type SandboxEvent =
         readonly own?: { readonly names: readonly string[]; readonly runs: number };
         /** The first tests that are set aside: they fail on the base too, or pass when repeated. */
         readonly red?: readonly string[];
+        /** With `passed`: the tests and checks of the base that the change's recipe lacks. */
+        readonly gone?: readonly string[];
         /** With `passed`, where the whole suite is too long to run. */
         readonly part?: PartRun;
         /** With `failed`: only the whole suite shows the failure, so its authors never saw it. */

@@ -1,6 +1,8 @@
 // The commands that test a run's changes, whether configured or detected.
 import { withJunitFiles } from "../test-output/junit.ts";
-import { setupWith } from "../verify/test-command-order.ts";
+import { testCommandFor } from "../verify/own-recipe.ts";
+import type { SandboxProject } from "../verify/sandbox-port.ts";
+import { setupWith, type TestCommand } from "../verify/test-command-order.ts";
 import { testTermsOf, withBaseOutcome, type BaseTests } from "./base-tests.ts";
 import type { Event, EventOf } from "./event.ts";
 import { hasProvers, type Started } from "./started.ts";
@@ -8,13 +10,21 @@ import { ownSpendOf } from "./spend.ts";
 import type { Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
 
+/** The run's test command, or the one that fits the protected files of a job's project. */
+export function testOf(run: Run, project?: SandboxProject): TestCommand | undefined {
+  const [{ config, testSource, project: chosen }, test] = [run.started, testTermsOf(run)?.test];
+  if (!test || !project) return test;
+  const terms = { settings: { ...config, testSource, project: chosen }, units: run.plan.units };
+  return testCommandFor(test, project.base.tree, project.manifests, terms);
+}
+
 /** Use this in place of `config.test` and `config.setup`. `test` is null while none is known. */
-export function commandsOf(run: Run) {
-  const [{ config }, findings] = [run.started, testTermsOf(run)];
-  const test = findings?.test.command ?? config.test;
+export function commandsOf(run: Run, project?: SandboxProject) {
+  const [{ config }, found] = [run.started, testOf(run, project)];
+  const test = found?.command ?? config.test;
   return {
     test: test && withJunitFiles(test),
-    setup: setupWith(config.setup, findings?.test.build ?? null),
+    setup: setupWith(config.setup, found?.build ?? null),
   };
 }
 

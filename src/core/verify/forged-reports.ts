@@ -1,7 +1,6 @@
 // The two guards against a change that forges its test report: added tests that must fail, and
 // protected files from the base.
 import { supportAt } from "../../languages/table.ts";
-import { isDeclarativeEdit } from "../red-flags/manifest-edits.ts";
 import { isProtectedPath, isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import type { TestReport } from "../test-output/reader.ts";
 import {
@@ -100,7 +99,8 @@ interface ProtectedTree {
 /**
  * Takes tests, fixtures, test and build configuration, CI and lock files back to the base's copy:
  * changed ones are put back, deleted ones return, added ones vanish. The tests of the unit's own
- * test authors stay, unless their path controls tools or CI. So do declarative edits of manifests.
+ * test authors stay, unless their path controls tools or CI.
+ * @param base with the protected files that a person will review.
  * @param elected paths that the unit's test authors write.
  */
 export function restoreProtectedFiles(
@@ -113,7 +113,6 @@ export function restoreProtectedFiles(
     isProtectedPath(path, base) || (isTestPath(path, base) && !own.has(path));
   const restored = pathsReplaced(base, candidate)
     .filter((path) => guarded(path) && !isSameEntry(base.get(path), candidate.get(path)))
-    .filter((path) => !isDeclarativeEdit(base, candidate, path))
     .sort();
   const changes = restored.map((path) => ({ path, entry: base.get(path) ?? null }));
   return { tree: withChanges(candidate, changes), restored };

@@ -78,7 +78,7 @@ export function dependencyRepositoriesOf(project: SandboxProject): readonly stri
   const runsNoCode = (path: string): boolean =>
     project.recipe?.install ? nodeOrCargoFile.test(path) : !rubyFile.test(path);
   const names = [...new Set([...installs.flatMap(({ inputs }) => inputs), "tox.ini"])]
-    // Only files that agents cannot edit count, so no work of theirs on a run branch adds a name.
+    // Only files count in which an agent cannot add a source without a person.
     .filter((path) => isProtectedPath(path) && !(isTestPath(path) && isBuildFile(path)))
     .filter((path) => project.install.scripts === true || runsNoCode(path))
     .flatMap((path) => repositoriesInFile(tree, path));

@@ -52,12 +52,23 @@ export function findOtherSuites(
   return firstOfEach(suites, keyOf).slice(0, suitesMax);
 }
 
+const packageFiles = [
+  "package.json",
+  "deno.json",
+  "pyproject.toml",
+  "setup.cfg",
+  "Cargo.toml",
+  "composer.json",
+];
+
 /** The outermost folder with a manifest of the file's language, so that workspaces count as one. */
 function packageOf(path: Path, tree: Tree): string {
-  const manifests = supportAt(path)?.editableManifests ?? [];
+  const manifest = supportAt(path)?.redFlags.manifests;
   const folders = path.split("/").map((_, i, names) => names.slice(0, i).join("/"));
   const isPackage = (folder: string) =>
-    manifests.some(({ file }) => hasFile(tree, folder === "" ? file : `${folder}/${file}`));
+    packageFiles.some(
+      (file) => manifest?.test(file) && hasFile(tree, `${folder && `${folder}/`}${file}`),
+    );
   return folders.find(isPackage) ?? "";
 }
 

@@ -87,7 +87,7 @@ export interface SandboxProject {
   /** Installed dependencies are never shared between different ids. */
   readonly id: string;
   readonly base: { readonly head: Sha; readonly tree: Tree };
-  /** The tree to install from: the base, or one whose manifests a person approved. */
+  /** The tree to install from: the base, with the protected files of the job's tree. */
   readonly manifests: Tree;
   /** The folder of a monorepo's project, whose dependencies alone are installed. */
   readonly folder?: string;

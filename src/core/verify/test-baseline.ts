@@ -57,7 +57,7 @@ const wordsOf = (name: string): string =>
 export const isOutdated = (name: string, outdated: readonly string[]): boolean =>
   outdated.some((one) => wordsOf(name).includes(wordsOf(one)));
 
-const withoutFile = (name: string): string => name.replace(file, "");
+export const withoutFile = (name: string): string => name.replace(file, "");
 
 /** A test's name without its parameters and its number: the rows of one table share it. */
 const tableOf = (name: string): string => withoutRepeatNumber(name).replace(/\[.*\]$|#?\d+$/u, "");

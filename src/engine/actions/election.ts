@@ -13,7 +13,7 @@ import {
 } from "../../core/pull-request/state.ts";
 import {
   combineEdits,
-  isBuildFile,
+  isProtectedPath,
   isTestPath,
 } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Step } from "../../core/report/activity.ts";
@@ -39,7 +39,8 @@ import { marksBreakingChanges } from "../editor/breaking-change.ts";
 import { openKeyedLock, type KeyedLock } from "../limits/queues.ts";
 import { reportWaits } from "../limits/wait-reports.ts";
 import { Aborted } from "../loop/loaded-run.ts";
-import { withFiles } from "../tree/trees.ts";
+import { changesBetween } from "../tree/merge.ts";
+import { treeToEdit, withoutPrepared } from "../tree/trees.ts";
 import type { ActionSandbox } from "../verification/run-sandbox.ts";
 import { isAlone } from "../verification/sandbox.ts";
 import { judgeWithinLimit } from "../verification/verify-winner.ts";
@@ -56,7 +57,7 @@ export const drawSample: Performer<"sample"> = async (action, context) => {
   if (replaceMissingModels(context)) return [];
   const isVoting = unit !== null && run.units[unit]?.phase.kind === "voting";
   const files = isVoting ? preparedFiles(run, unit) : [];
-  const tree = withFiles(await trees.forAgents(run, action.onto, unit), files);
+  const tree = treeToEdit(await trees.forAgents(run, action.onto, unit), files);
   const base = await baseFor(unit, { run, trees });
   const { images: shown, lost } = await images(run);
   const place = {
@@ -132,7 +133,7 @@ export const observeVersion: Performer<"observe"> = async (
   { run, agents, trees, sandbox, now },
 ) => {
   const { unit, attempt, onto } = action;
-  const tree = withFiles(await trees.forAgents(run, onto, unit), preparedFiles(run, unit));
+  const tree = treeToEdit(await trees.forAgents(run, onto, unit), preparedFiles(run, unit));
   const base = await baseFor(unit, { run, trees });
   const observation = await agents.observe(action, { run, tree, ...base, sandbox });
   return [{ kind: "observed", at: now(), unit, attempt, observation }];
@@ -257,19 +258,21 @@ async function runVerificationJobs(
   const changes = applyEdits(base, combineEdits(patch.edits, patch.suite?.edits ?? []));
   // An amendment that completes a merge is compared with another base.
   if (!changes.ok || !run.baseTests.findings || amendedMergeOf(run)) return;
-  const [tree, { script }] = [withChanges(base, changes.value), run.baseTests.findings.test];
+  const tree = withChanges(base, changes.value);
   const paths = changes.value.map(({ path }) => path).filter((path) => isTestPath(path, base));
   const candidate = {
-    base,
+    base: withoutPrepared(base),
     tree,
-    prepared: changes.value.filter(({ path }) => isBuildFile(path)),
+    prepared: changesBetween(withoutPrepared(base), tree).filter(({ path }) =>
+      isProtectedPath(path),
+    ),
     elected: { paths, names: patch.newCases ?? patch.suite?.cases ?? [] },
     authored: movesCode(run.plan.units[unit], patch.edits)
       ? []
       : patch.suite?.edits.map(({ path }) => path),
     outdated: [run.plan.units[unit], patch.suite ?? patch].flatMap((one) => one?.outdated ?? []),
     runs: run.started.config.limits.testRuns,
-    script: script && { ...script, run: sandbox.step },
+    script: await sandbox.scriptOf(tree),
   };
   await judgeWithinLimit(run, candidate, sandbox, await agents.affected?.(base, tree));
 }

@@ -11,8 +11,11 @@ import {
   isSingle,
   type BaseMerge,
 } from "../../core/pull-request/state.ts";
-import { isDeclarativeEdit } from "../../core/red-flags/manifest-edits.ts";
-import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import {
+  isOffLimits,
+  isProtectedPath,
+  isTestPath,
+} from "../../core/red-flags/test-and-protected-paths.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -25,6 +28,7 @@ import type { ActionContext, Performer, TreeContext } from "./context.ts";
 import { passingError, WorkflowRefused } from "../ports.ts";
 import { changesBetween, type MergedTree } from "../tree/merge.ts";
 import { withFiles } from "../tree/trees.ts";
+import { isWithheld } from "../../features/withheld-patches/run.ts";
 import { judgeWithinLimit, type Judgement } from "../verification/verify-winner.ts";
 import { startContracts } from "../../features/contracts/engine.ts";
 import { withTestsOfOtherProjects } from "../../features/backlog/run/projects.ts";
@@ -92,6 +96,8 @@ export async function findBrokenConvention(
   return explainBrokenConvention(run, was, [await trees.at(run, base), tree]);
 }
 
+const lockfile = /(?:[.-]lock(?:\.json|\.yaml)?|shrinkwrap\.json|go\.sum)$/u;
+
 /** Null where the merge is clean. */
 async function conflictsOf(
   merged: MergedTree,
@@ -106,7 +112,7 @@ async function conflictsOf(
   if (merged.conflicts.length + lost.length === 0) return null;
   const conflicts = [
     ...merged.conflicts.map(({ path, isText }): Conflict => {
-      const isProtected = isProtectedPath(path) && !isDeclarativeEdit(common, own, path);
+      const isProtected = isOffLimits(path) || isWithheld(run, path) || lockfile.test(path);
       // Agents do not rewrite what a person may have written.
       if (!isText || isProtected || commits.length > 0) return { path, by: "person" };
       return { path, by: isTestPath(path, own) ? "tests" : "code" };
@@ -290,10 +296,7 @@ async function judgeTree(
     elected: { paths, names: [] },
     outdated: [...run.plan.units, ...run.units.map(winnerOf)].flatMap((one) => one?.outdated ?? []),
     runs: 1,
-    script: run.baseTests.findings?.test.script && {
-      ...run.baseTests.findings.test.script,
-      run: sandbox.step,
-    },
+    script: await sandbox.scriptOf(tree),
   };
   const withContracts = startContracts(sandbox, tree, run.requirements.filter(hasContract));
   const judged = await judgeWithProofs(run, { base, tree, refs: [] }, sandbox, () =>

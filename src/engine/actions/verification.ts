@@ -1,13 +1,18 @@
 // The actions that run tests and `measures` commands. They throw OutsideError without a sandbox.
-import { isChild, pathsOf, type MeasureReading } from "../../core/brief/brief.ts";
+import { isChild, type MeasureReading } from "../../core/brief/brief.ts";
 import { asksQuestion } from "../../core/brief/issue.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { amendedMergeOf, isAmendment } from "../../core/pull-request/state.ts";
-import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { buildFile } from "../../core/red-flags/whole-files.ts";
+import {
+  isBuildFile,
+  isOffLimits,
+  isProtectedPath,
+  isTestPath,
+} from "../../core/red-flags/test-and-protected-paths.ts";
+import { buildFile, manifest } from "../../core/red-flags/whole-files.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { baseTrialOf } from "../../core/run/base-tests.ts";
-import { solvesWholeIssue, startsEarly } from "../../core/run/early-solutions.ts";
+import { startsEarly } from "../../core/run/early-solutions.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
 import { budgetOf, type Run } from "../../core/run/state.ts";
 import { commandsOf, mayUseCiAlone } from "../../core/run/test-commands.ts";
@@ -216,11 +221,8 @@ async function judgeUnit(
   const outdated = [run.plan.units[unit], phase.won].flatMap((one) => one?.outdated ?? []);
   // A rebuilt unit's tests were run often enough where it was first verified.
   const runs = phase.proof === null && phase.won ? run.started.config.limits.testRuns : 1;
-  const prepared = [...preparedFiles(run, unit), ...reviewedBuildFiles(run, unit, changes)];
-  const script = run.baseTests.findings?.test.script && {
-    ...run.baseTests.findings.test.script,
-    run: sandbox.step,
-  };
+  const prepared = [...preparedFiles(run, unit), ...reviewedFiles(run, unit, changes)];
+  const script = await sandbox.scriptOf(tree);
   const affected = (await agents.affected?.(base, tree)) ?? null;
   const { won } = phase;
   const keepsNames = won && !manual && !movesCode(run.plan.units[unit], won.code);
@@ -260,21 +262,22 @@ async function findBrokenByMove(
 }
 
 /**
- * The build files with which a unit is verified. The gate holds them for a review: of the unit, or
- * of the child run's unit that changed them. Any other is put back, and fails the verification.
+ * The protected files with which a unit is verified. The gate holds them for a review: of the unit,
+ * or of the child run's unit that changed them. Any other is put back, and fails the verification.
  */
-function reviewedBuildFiles(run: Run, i: number, changes: readonly Change[]): readonly Change[] {
+function reviewedFiles(run: Run, i: number, changes: readonly Change[]): readonly Change[] {
   const [unit, state] = [run.plan.units[i], run.units[i]];
   if (!unit || state?.phase.kind !== "elected") return [];
-  // The flag is only a warning where none of the files can steer the tests.
-  const isHeld = [state.phase.won, state.manual].some((one) =>
-    one?.flags.concat(one.warned).includes(buildFile.id),
+  // The flag of a build file is only a warning where the file cannot steer the tests.
+  const raised = [state.phase.won, state.manual].flatMap(
+    (one) => one?.flags.concat(one.warned) ?? [],
   );
   const isReviewed = (path: Path) =>
-    isChild(unit)
-      ? !state.manual
-      : isHeld && (solvesWholeIssue(run, i) || pathsOf(unit).includes(path));
-  return changes.filter(({ path }) => isBuildFile(path) && isReviewed(path));
+    (isChild(unit) && !state.manual) ||
+    raised.includes(isBuildFile(path) ? buildFile.id : manifest.id);
+  return changes.filter(
+    ({ path }) => isProtectedPath(path) && !isOffLimits(path) && isReviewed(path),
+  );
 }
 
 /** Only a unit that has passed on an earlier head can have been pushed without a record. */
@@ -311,7 +314,7 @@ async function readUnitMeasures({ unit: i, onto }: ActionOf<"measure">, context:
   if (!built.ok) return { found: [] };
   const base = await trees.at(run, onto);
   const paths = electedTests(state.phase, built.value.changes, base, state.manual);
-  const reviewed = reviewedBuildFiles(run, i, built.value.changes);
+  const reviewed = reviewedFiles(run, i, built.value.changes);
   const trusted = withChanges(withFiles(base, preparedFiles(run, i)), reviewed);
   const { tree } = restoreProtectedFiles(trusted, built.value.tree, paths);
   const found = await takeReadings(tree, measuresOf(run, i), context);
@@ -327,8 +330,8 @@ async function takeReadings(
   const { sandbox } = ports;
   if (of.length === 0) return [];
   if (sandbox === null) throw noSandboxError();
-  const { setup } = commandsOf(run);
   const project = await projectOf(run, trees, tree);
+  const { setup } = commandsOf(run, project);
   const limitMs = commandLimitMs(run.started.config.limits);
   const list: MeasureReading[] = [];
   for (const { requirement, measure: wanted, command } of of) {

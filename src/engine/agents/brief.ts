@@ -62,6 +62,7 @@ import {
 import { outlineSections } from "../../features/specification/run.ts";
 import { mayAppendTo, specOf } from "../../features/specification/state.ts";
 import { mentionsWorkflows } from "../../features/withheld-patches/model.ts";
+import { isWithheld } from "../../features/withheld-patches/run.ts";
 import { isInFolder } from "../../languages/manifests.ts";
 import type { Harness } from "../../languages/scripts.ts";
 import { languageOf } from "../../languages/table.ts";
@@ -86,7 +87,7 @@ import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
 import { runProbe } from "./examining/run-probes.ts";
 import { examplesScript, harnessOf } from "./run-examples.ts";
 import { checksSectionOf, baseReportIfQuick } from "./solving/test-runs-in-tries.ts";
-import { offLimitsSection } from "./working-conditions.ts";
+import { protectedFilesSection } from "./working-conditions.ts";
 
 const prompts = openPrompts("src/engine/agents/brief.yaml");
 
@@ -117,7 +118,7 @@ export async function briefAssignment(
   const sections = [
     ...situationSections(context),
     docsSection(context),
-    offLimitsSection(context.tree),
+    protectedFilesSection(context.tree),
     faults,
     ["repository", text] as const,
   ];
@@ -299,7 +300,8 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     isTest: (path) => isTestPath(path, tree),
     mayWrite: (path) =>
       resolvePath(tree, path) !== null &&
-      !isOffLimits(path, [path], tree) &&
+      !isOffLimits(path) &&
+      !isWithheld(run, path) &&
       (!specOf(run)?.paths.includes(path) || mayAppendTo(run, null, path)) &&
       !belongsToOthers(run, path),
   };

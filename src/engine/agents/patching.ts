@@ -4,7 +4,7 @@ import { exemptFiles, filesMaxOf, codePathsOf, pathsOf } from "../../core/brief/
 import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/settings.ts";
 import { lintWarning, type Answer, type Patch } from "../../core/election/election.ts";
-import { digest } from "../../core/kernel.ts";
+import { digest, without } from "../../core/kernel.ts";
 import {
   applyEdits,
   movesIn,
@@ -19,13 +19,12 @@ import { readEdits } from "../../core/patch/format.ts";
 import { voteKey } from "../../core/patch/vote-key.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { flaggedField, linesText, type ProposedChange } from "../../core/red-flags/flag.ts";
-import { findProtectedPart } from "../../core/red-flags/manifest-edits.ts";
 import { flagWithGenerated } from "../../core/red-flags/raise.ts";
 import { redFlags as allFlags } from "../../core/red-flags/table.ts";
 import {
   isBuildFile,
   isOffLimits,
-  isPartlyEditable,
+  isProtectedPath,
   isSnapshot,
   isTestPath,
 } from "../../core/red-flags/test-and-protected-paths.ts";
@@ -35,14 +34,7 @@ import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import {
-  textAt,
-  isSameEntry,
-  withChanges,
-  type Change,
-  type Path,
-  type Tree,
-} from "../../core/tree.ts";
+import { textAt, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";
 import { isDocumentation } from "../../core/conventions/model/documentation.ts";
 import { applyStyle, formattersOf, type StyleResult } from "../../features/formatting/model.ts";
@@ -56,6 +48,7 @@ import { proversOf } from "../../features/proofs/model/provers.ts";
 import { proofRulesOf } from "../../features/proofs/model/verdict.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
 import { mayAppendTo, specOf } from "../../features/specification/state.ts";
+import { isWithheld } from "../../features/withheld-patches/run.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { allEnded, requireRan } from "../verification/sandbox.ts";
 import {
@@ -68,6 +61,7 @@ import {
 } from "./assignment.ts";
 import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
 import { diffCharsMax } from "./examining/version-diffs.ts";
+import { readNames } from "./solving/outdated-tests.ts";
 import { openDraft, unappliedText, type AgentDraft } from "./workspace.ts";
 
 const prompts = openPrompts("src/engine/agents/patching.yaml");
@@ -91,12 +85,6 @@ export function failTestRun(answer: Answer, problem: string, offer?: string): Ch
   return { answer, feedback: { problem, next } };
 }
 
-/** The solvers of a whole issue choose their build files themselves. A person reviews those. */
-function plannedPaths({ run, unit, index }: UnitContext, changed: readonly Path[]) {
-  const own = solvesWholeIssue(run, index) ? changed.filter(isBuildFile) : [];
-  return [...pathsOf(unit), ...own];
-}
-
 /** What an author may edit. */
 type Writes = "code" | "tests" | "both";
 
@@ -106,29 +94,52 @@ type Attempt = (patch: Patch, tests?: Patch, isPostponed?: boolean) => Promise<C
 /** Whether the try of this code and its tests is left for later, and with it the linters. */
 type Postpones = (code: Patch) => boolean;
 
-/** The red flag that any edit of the path by this author would raise. */
-function flagOfPath(context: UnitContext, role: Writes, path: Path): string | null {
-  const { tree, run, unit } = context;
-  // A README that is the specification may grow at its end, which is checked apart.
-  if (specOf(run)?.paths.includes(path) && !mayAppendTo(run, unit, path)) return "protected";
-  if (
-    isOffLimits(path, plannedPaths(context, [path]), tree) ||
-    belongsToOthers(run, path, context.index)
-  )
-    return "protected";
-  return role === "both" || isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
+interface FlaggingContext extends UnitContext {
+  /** The change that the author repairs or revises. Its size is not the author's. */
+  readonly start: readonly Edit[];
+  /** The protected files that the plan lacks, and of which the author says that they must change. */
+  readonly needed: readonly string[];
+  /** The answer's other half. Code must not special-case its tests, and those may import it. */
+  readonly beside?: readonly Edit[];
+  /** The files of that half which generators wrote. */
+  readonly generated?: readonly Path[];
 }
+
+/** The files that the plan names, and those that this author or an earlier one has needed. */
+const plannedPaths = ({ unit, start, needed }: FlaggingContext): readonly string[] => [
+  ...pathsOf(unit),
+  ...needed,
+  ...start.flatMap(({ path }) => (isProtectedPath(path) ? path : [])),
+];
+
+/** An early solver has no plan yet, so its edits are held against that later. */
+function isUnplanned(context: FlaggingContext, path: Path): boolean {
+  const { run, index, tree } = context;
+  if (!isProtectedPath(path, tree) || run.units[index] === undefined) return false;
+  const isChosen = isBuildFile(path) && solvesWholeIssue(run, index);
+  return !isChosen && !plannedPaths(context).includes(path);
+}
+
+/** The red flag that any edit of the path by this author would raise, and what it is told. */
+function refusalOf(context: FlaggingContext, role: Writes, path: Path) {
+  const { tree, run, unit, index } = context;
+  const cause = `${path} is not yours to change.`;
+  // A README that is the specification may grow at its end, which is checked apart.
+  const isSpec = specOf(run)?.paths.includes(path) && !mayAppendTo(run, unit, path);
+  if (isSpec || isOffLimits(path) || isWithheld(run, path) || belongsToOthers(run, path, index))
+    return { flag: "protected", cause };
+  if (isUnplanned(context, path))
+    return { flag: "protected", cause: prompts("unplanned", { path }) };
+  const isOwn = role === "both" || isTestPath(path, tree) === (role === "tests");
+  return isOwn ? null : { flag: "test-touched", cause };
+}
+
+const neededLine = /^[-*` ]{0,4}needs file:(.*)\n?/gimu;
 
 function refuseChangedSpec({ run, unit, tree }: UnitContext, after: Tree, path: Path) {
   if (!mayAppendTo(run, unit, path)) return null;
   const isKept = textAt(after, path)?.startsWith(textAt(tree, path)?.trimEnd() ?? "");
   return isKept ? null : `${path} is the specification, so only add to its end.`;
-}
-
-function refuseProtectedPart(base: Tree, after: Tree, path: Path): string | null {
-  if (!isPartlyEditable(path, base) || isSameEntry(base.get(path), after.get(path))) return null;
-  const problem = findProtectedPart(base, after, path);
-  return problem && prompts("protectedPart", { problem });
 }
 
 /**
@@ -138,19 +149,17 @@ function refuseProtectedPart(base: Tree, after: Tree, path: Path): string | null
  * @param knownFlags the red flags that an earlier agent has been told, and has kept.
  */
 export function openPatching(
-  context: UnitContext,
+  given: UnitContext,
   role: Writes,
   start: readonly Edit[],
   attempt: Attempt,
   postpones: Postpones = () => false,
   knownFlags: readonly string[] = [],
 ): Required<Pick<AgentAssignment, "tree" | "check" | "draft" | "memory">> {
-  const { tree, run } = context;
+  const [{ tree, run }, needs] = [given, { paths: [] as readonly string[] }];
+  const context = () => ({ ...given, start, needed: needs.paths });
   const forbidden = (path: Path, after?: Tree) =>
-    flagOfPath(context, role, path)
-      ? `${path} is not yours to change.`
-      : (refuseChangedSpec(context, after ?? tree, path) ??
-        refuseProtectedPart(tree, after ?? tree, path));
+    refusalOf(context(), role, path)?.cause ?? refuseChangedSpec(given, after ?? tree, path);
   const draft = openDraft(treeAfterEdits(tree, start), forbidden);
   const attemptWith: Attempt = async (patch, tests, isPostponed) => {
     const withheld = draft.withheld();
@@ -161,38 +170,52 @@ export function openPatching(
   const latest = { tried: null as Answer | null, toolUses: 0 };
   return {
     draft,
-    memory: { draft: draft.memory, latest },
+    memory: { draft: draft.memory, latest, needs },
     tree: () => draft.tree(),
-    async check({ body, mode }) {
+    async check({ body: whole, mode }) {
+      const { paths, body } = readNeededFiles(whole, needs.paths);
+      needs.paths = [...needs.paths, ...paths];
       const hasNewWork = draft.toolUses() > latest.toolUses;
       const hasEdits = draft.edits().length + start.length > 0;
-      const stands = mode === "as it is" && (hasEdits || isRevision(context));
+      const stands = mode === "as it is" && (hasEdits || isRevision(given));
       if (stands && latest.tried !== null && !hasNewWork) return { answer: latest.tried };
       const read = readEdits(body, draft.tree());
       if (!read.ok) return refuseMalformed(read.error);
+      if (read.value.length === 0 && paths.length > 0) return askForEdits(paths);
       const repeats = mode === "again" && hasEdits;
-      if (repeats) context.sandbox?.forget("changes");
+      if (repeats) given.sandbox?.forget("changes");
       if (read.value.length === 0 && !stands && !repeats && !hasNewWork)
         return refuseMalformed("The reply holds no edit.");
       if (mode === "anew" && read.value.length > 0) draft.clear();
       [latest.tried, latest.toolUses] = [null, draft.toolUses()];
-      const errors = draft.apply(read.value);
+      const touched = [...draft.edits(), ...read.value];
+      const errors = [...new Set([...draft.dropForbidden(), ...draft.apply(read.value)])];
       if (errors.length > 0) {
-        const flags = read.value.flatMap(({ path }) => flagOfPath(context, role, path) ?? []);
-        const hasRefusedPart =
-          draft.withheld() && read.value.some(({ path }) => isPartlyEditable(path, tree));
-        const flag = flags[0] ?? (hasRefusedPart ? "protected" : undefined);
+        const [flag] = touched.flatMap(({ path }) => refusalOf(context(), role, path)?.flag ?? []);
         return refuseUnapplied(errors, flag, draft);
       }
-      const own = draft.solution(issueWithMaterial(run), pathsOf(context.unit));
-      const edits = [...start, ...own];
-      const checked = await tryEdits({ ...context, start }, role, edits, attemptWith, postpones);
+      const edits = [...start, ...draft.solution(issueWithMaterial(run), plannedPaths(context()))];
+      const checked = await tryEdits(context(), role, edits, attemptWith, postpones);
       const isUntried = checked.answer.kind === "spoiled" && checked.answer.flag === untriedFlag;
       latest.tried = isUntried ? null : checked.answer;
       return stands ? checked : withFlagsTold(checked, knownFlags);
     },
   };
 }
+
+/** @returns the files that an answer's lines `needs file:` add to the known ones, and the rest. */
+function readNeededFiles(text: string, known: readonly string[]) {
+  const { names, rest: body } = readNames(text, neededLine);
+  const paths = names.flatMap(
+    (line) => /^[`* ]*([^\s,`]+?)[.:]?(?:[\s,`]|$)/u.exec(line)?.[1] ?? [],
+  );
+  return { paths: without(paths, known), body };
+}
+
+const askForEdits = (paths: readonly string[]): CheckedAnswer => ({
+  answer: spoilSample(untriedFlag, "it names a file that it needs, and does not edit it"),
+  feedback: { problem: `You may now change ${paths.join(", ")}.`, next: prompts("furtherEdits") },
+});
 
 /**
  * A spoiled answer may still be the best that the run gets, so its edits are kept.
@@ -215,15 +238,6 @@ function refuseUnapplied(errors: readonly string[], flag: string | undefined, dr
     unappliedText(errors, hasEdits),
     flag && hasEdits ? "If the rest is complete" : undefined,
   );
-}
-
-interface FlaggingContext extends UnitContext {
-  /** The change that the author repairs or revises. Its size is not the author's. */
-  readonly start: readonly Edit[];
-  /** The answer's other half. Code must not special-case its tests, and those may import it. */
-  readonly beside?: readonly Edit[];
-  /** The files of that half which generators wrote. */
-  readonly generated?: readonly Path[];
 }
 
 /** A snapshot that a generator writes belongs to the code, whoever else has edited it. */
@@ -510,7 +524,7 @@ function linesAllowed({ run, tree, start }: FlaggingContext, changes: readonly C
 
 /** A change as the red flags see it. */
 function proposedIn(
-  context: UnitContext,
+  context: FlaggingContext,
   change: Pick<ProposedChange, "role" | "changes" | "moves" | "stale" | "patchLinesMax">,
 ): ProposedChange {
   const { tree, syntax, unit, run, backlog } = context;
@@ -539,10 +553,11 @@ function proposedIn(
     folder: run.started.project?.path,
     provers: proversOf(run.started.config).map(proofRulesOf),
     switches,
-    planned: plannedPaths(
-      context,
-      change.changes.map(({ path }) => path),
-    ),
+    planned: [
+      ...plannedPaths(context),
+      ...(run.units[context.index] ? [] : change.changes.map(({ path }) => path)),
+    ],
+    choosesBuildFiles: solvesWholeIssue(run, context.index),
     testCommand: commandsOf(run).test,
     // Nobody calls what the base branch lacks, but the repository's own severity applies.
     unreleased: run.started.config.redFlags["api-broken"] ? [] : unreleased,

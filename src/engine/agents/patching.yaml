@@ -7,5 +7,6 @@ furtherEdits: >-
 runAgain: >-
   If the failure has nothing to do with your edits, reply `ANSWER again`, and the tests run again.
 
-protectedPart: >-
-  {{problem}}. So none of these edits of the file is kept: make the allowed ones again, alone.
+unplanned: >-
+  {{path}} is protected, and the plan does not name it. Only if the issue needs this edit, send it
+  again after a line `needs file: {{path}}, why`.

@@ -1,20 +1,18 @@
 // What an agent must know before it starts: protected files, formatters, generators, failing tests,
 // and missing packages.
+import { pathsOf } from "../../core/brief/brief.ts";
 import { issueText } from "../../core/brief/issue.ts";
 import { takeFitting } from "../../core/context/view.ts";
 import { memoizeWeakly } from "../../core/kernel.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import {
-  isOffLimits,
-  isPartlyEditable,
-  manifestFormatOf,
-} from "../../core/red-flags/test-and-protected-paths.ts";
+import { isOffLimits, isProtectedPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { baseTrialOf } from "../../core/run/base-tests.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { selectPaths, type Tree } from "../../core/tree.ts";
 import { styleTools } from "../../features/formatting/model.ts";
 import { mentionsWorkflows } from "../../features/withheld-patches/model.ts";
-import { hasFile, inFolder } from "../../languages/manifests.ts";
+import { isWithheld } from "../../features/withheld-patches/run.ts";
+import { inFolder } from "../../languages/manifests.ts";
 import { supportedLanguages } from "../../languages/table.ts";
 import { checksOf } from "../verification/recipe-checks.ts";
 import type { Workplace } from "./agents.ts";
@@ -31,9 +29,10 @@ function listText(items: readonly string[]): string {
 }
 
 /** Manifests near the top are the likeliest to be edited, so they come before hidden files. */
+const rankOf = (path: string): number =>
+  path.split("/").length + 2 * Number(/(?:^|\/)\./u.test(path));
+
 function protectedList(paths: readonly string[]): string {
-  const rankOf = (path: string): number =>
-    path.split("/").length + 2 * Number(/(?:^|\/)\./u.test(path));
   const names = [...new Set(paths.map((path) => path.replace(/(?<=^\.github\/).*/su, "")))];
   return listText(names.toSorted((a, b) => rankOf(a) - rankOf(b)));
 }
@@ -50,32 +49,38 @@ export function protectedSection(all: readonly string[]): Section {
 /** For a correction of somebody else's change, whose generators Quorum does not run again. */
 export const generatedSection: Section = ["generated files", prompts("generate")];
 
-const manifestsIn = selectPaths((path) => manifestFormatOf(path) !== undefined);
-
-function editableText(tree: Tree, closed: readonly string[] = []): string {
-  const formats = manifestsIn(tree)
-    .filter((path) => isPartlyEditable(path, tree) && !closed.includes(path))
-    .flatMap((path) => manifestFormatOf(path) ?? []);
-  const keys = [...new Set(formats)].map((one) => `${one.file}: ${[...one.editable].join(", ")}`);
-  const mayIgnore = hasFile(tree, ".gitignore") ? !closed.includes(".gitignore") : keys.length > 0;
-  const ignoring = mayIgnore ? [prompts("ignoring")] : [];
-  return [...(keys[0] ? [prompts("editable"), ...keys] : []), ...ignoring].join("\n");
-}
-
-function writingRules({ run }: Workplace, draft: AgentDraft): string {
+function writingRules({ run, tree }: Workplace, draft: AgentDraft): string {
   const closed = draft.protectedPaths();
-  const paths = protectedList(closed);
-  const rules = [paths && prompts("protectedPaths", { paths }), editableText(draft.first, closed)];
-  const mayNeedEdit = rules.some(Boolean) || mentionsWorkflows(issueText(run.started.issue));
-  return mayNeedEdit ? [...rules, prompts("propose")].filter(Boolean).join("\n") : "";
+  const all = protectedIn(tree);
+  const [fixed, others] = [
+    closed.filter((path) => isOffLimits(path) || isWithheld(run, path)),
+    all.filter((path) => !isOffLimits(path) && !isWithheld(run, path)),
+  ];
+  const planned = run.plan.units.flatMap(pathsOf).filter((path) => isProtectedPath(path, tree));
+  const proposes = fixed.length > 0 || mentionsWorkflows(issueText(run.started.issue));
+  return [
+    (others[0] ?? planned[0]) && prompts("onlyIfNeeded", { paths: protectedList(others) }),
+    planned[0] && prompts("planned", { paths: listText(planned) }),
+    fixed[0] && prompts("protectedPaths", { paths: listText(fixed) }),
+    proposes && prompts("propose"),
+  ]
+    .filter(Boolean)
+    .join("\n");
 }
 
-/** The files that no author may write, even if the brief names them. */
-export const offLimitsSection = memoizeWeakly((tree: Tree): Section => {
-  const paths = protectedList([...tree.keys()].filter((path) => isOffLimits(path, [path], tree)));
-  const closed = paths && prompts("offLimits", { paths });
-  return ["protected files", `${closed}\n${editableText(tree)}`.trim()];
-});
+const protectedIn = selectPaths((path) => isProtectedPath(path));
+
+/** For the author of a brief. */
+export function protectedFilesSection(tree: Tree): Section {
+  const { fixed = [], others = [] } = Object.groupBy(protectedIn(tree), (path) =>
+    isOffLimits(path) ? "fixed" : "others",
+  );
+  const lines = [
+    others[0] && listText(others.toSorted((a, b) => rankOf(a) - rankOf(b))),
+    fixed[0] && prompts("offLimits", { paths: listText(fixed) }),
+  ];
+  return ["protected files", lines.filter(Boolean).join("\n")];
+}
 
 /** Early solvers start before the base's tests have ended. */
 function failingTestsText({ run }: Workplace): string {

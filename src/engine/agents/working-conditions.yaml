@@ -7,21 +7,22 @@ doWithout: >-
   If the work calls for such an edit, do without it, and state the edit that a maintainer should make
   as a limitation.
 
-editable: >-
-  In existing manifests, the keys below can be edited, and that takes effect without an install. A
-  maintainer reviews such an edit, which is no reason to avoid it. All other keys are protected, and
-  so are plugins and commands of test and build tools.
+onlyIfNeeded: >-
+  These, and other files that control the install, the checks or containers, change only where the
+  issue needs it, and a maintainer then reads that diff first: {{paths}}. For each that the plan does
+  not name, put a line `needs file: PATH, why` before your edits. Never work around such a change,
+  and never use one to make a check say less. Quorum installs and tests your answer from its own
+  manifests, but your shell keeps the packages that it has.
 
-ignoring: >-
-  A `.gitignore` can be edited, but must not hide a file of the repository.
+planned: >-
+  The plan names: {{paths}}.
 
 propose: >-
-  Never work around a protected key or file, such as a workflow. If the work needs it changed, send
-  that as an edit of its own, not by a command, and state it as a limitation. The edit is refused, and
-  a maintainer gets the last one of each file as a diff.
+  If the work needs a change of a workflow that you cannot edit, send it anyway. The edit is refused,
+  and a maintainer gets it as a diff.
 
 offLimits: >-
-  Authors cannot edit these, or add files of their kind: {{paths}}.
+  These can never change: {{paths}}.
 
 failingTests: >-
   These failed before any change. They need no repair, unless the issue is about them:

@@ -10,7 +10,6 @@ import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { selectPaths, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import {
-  isWorthProposing,
   joinWithheld,
   withheldDiff,
   withholdChanges,
@@ -23,6 +22,8 @@ import { countFailures, outdatesTests, runsTests } from "./solving/postponed-try
 export interface AgentDraft {
   /** The tree that the agent first saw, which its edits apply to. */
   readonly first: Tree;
+  /** The tree whose dependencies its shell has, if that is not `first`. */
+  installsFrom?(): Tree;
   /** All of its state, which is saved and restored with the conversation. */
   readonly memory: object;
   tree(): Tree;
@@ -31,6 +32,8 @@ export interface AgentDraft {
   solution(issue: string, planned: readonly string[]): readonly Edit[];
   /** Throws its edits away. */
   clear(): void;
+  /** Takes back the edits that it made before a plan forbade them. @returns why, for each file. */
+  dropForbidden(): readonly string[];
   /** Takes over what a command changed. @returns why each of the other changes is undone. */
   adopt(changes: readonly Change[]): readonly string[];
   /** @returns why each edit that was not applied could not be. */
@@ -62,7 +65,6 @@ interface DraftMemory {
   failures: number | null;
 }
 
-/** The edits of a manifest are judged together, because one alone may leave it malformed. */
 function applyToDraft(
   first: Tree,
   memory: DraftMemory,
@@ -83,7 +85,7 @@ function applyToDraft(
     ? redraft(first, memory.edits, fresh, (path) => causes.get(path) ?? null)
     : wanted;
   const proposed = refused
-    .filter((path) => isWorthProposing(first, after, path))
+    .filter((path) => path.startsWith(".github/workflows/"))
     .map((path) => ({ path, entry: after.get(path) ?? null }));
   memory.edits = edits;
   memory.refused = withholdChanges(memory.refused, treeAfterEdits(first, edits), proposed);
@@ -113,6 +115,14 @@ export function openDraft(first: Tree, forbidden: Forbidden = () => null): Agent
       return memory.toolUses === 0 ? edits : withoutScratch(edits, issue, planned);
     },
     clear: () => void (memory.edits = []),
+    dropForbidden() {
+      const [now, paths] = [tree(), new Set(memory.edits.map(({ path }) => path))];
+      const dropped = [...paths].filter((path) => forbidden(path) !== null);
+      if (dropped.length === 0) return [];
+      const restored = dropped.map((path) => ({ path, entry: first.get(path) ?? null }));
+      memory.edits = editsBetween(first, withChanges(now, restored));
+      return dropped.flatMap((path) => forbidden(path) ?? []);
+    },
     adopt(changes) {
       if (outdatesTests(changes)) memory.failures = null;
       const after = withChanges(tree(), changes);
@@ -219,7 +229,10 @@ export async function runCommand(
   const { name, draft, sandbox, limitSeconds } = workspace;
   const from = /^\s*read-on (\d+)\s*$/u.exec(command)?.[1];
   if (from) return { text: readOn(workspace.cut, Number(from), charsMax), hasFailed: false };
-  const result = await sandbox.shell(name, draft.tree(), command, draft.first);
+  const result = await sandbox.shell(name, draft.tree(), command, {
+    start: draft.first,
+    installsFrom: draft.installsFrom?.() ?? draft.first,
+  });
   // The agent's own files can be what does not fit, and only it can remove them.
   if (result.kind === "unavailable" && result.lasting && draft.edits().length > 0) {
     return { text: `[Not run: ${result.because}]`, hasFailed: true };

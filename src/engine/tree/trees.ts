@@ -9,8 +9,7 @@ import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { branchOf } from "../../core/pull-request/record.ts";
 import { amendedMergeOf, type BaseMerge } from "../../core/pull-request/state.ts";
-import { isDeclarativeEdit, withoutDeclarativeEdits } from "../../core/red-flags/manifest-edits.ts";
-import { combineEdits, manifestFormatOf } from "../../core/red-flags/test-and-protected-paths.ts";
+import { combineEdits } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Run } from "../../core/run/state.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import type { ManualChange } from "../../features/manual-commits/model.ts";
@@ -213,35 +212,14 @@ const preparedTrees = memoizeWeakly((tree: Tree) =>
 export const withFiles = (tree: Tree, files: readonly PreparedFile[]): Tree =>
   files.length === 0 ? tree : preparedTrees(tree)(files);
 
-const installTrees = new WeakMap<Tree, Tree>();
+const unprepared = new WeakMap<Tree, Tree>();
 
-/** An earlier unit may have declared source in a prepared manifest, which the base lacks. */
-export function withFilesToInstall(base: Tree, files: readonly PreparedFile[]): Tree {
-  const tree = withFiles(base, files);
-  const known = files.length === 0 ? tree : installTrees.get(tree);
-  if (known) return known;
-  const restored = files.flatMap((file) => {
-    const content = withoutDeclarativeEdits(base, tree, file.path);
-    return content === null ? [] : { ...file, entry: { ...file.entry, content } };
-  });
-  const made = withFiles(tree, restored);
-  installTrees.set(tree, made);
-  return made;
+/** What the agents of a unit edit: today's code, with the manifests that were prepared for it. */
+export function treeToEdit(today: Tree, files: readonly PreparedFile[]): Tree {
+  const tree = withFiles(today, files);
+  if (tree !== today) unprepared.set(tree, today);
+  return tree;
 }
 
-const isBuiltOn = (tree: Tree, file: PreparedFile): boolean =>
-  hasPreparedFile(tree, file) ||
-  (manifestFormatOf(file.path) !== undefined &&
-    isDeclarativeEdit(new Map([[file.path, file.entry]]), tree, file.path));
-
-/**
- * The tree to install from for a job: the run's base with the prepared files that the job's tree
- * is built on. Nothing is taken from the job's tree, so no other manifest is ever installed.
- */
-export const manifestsFor = (run: Run, base: Tree, tree: Tree): Tree =>
-  run.units
-    .flatMap(({ prepared }) =>
-      prepared?.files.some((file) => isBuiltOn(tree, file)) ? prepared : [],
-    )
-    .sort((a, b) => a.at - b.at)
-    .reduce((all, { files }) => withFilesToInstall(all, files), base);
+/** Today's code as it is run, which is with its old packages. Any other tree stays as it is. */
+export const withoutPrepared = (tree: Tree): Tree => unprepared.get(tree) ?? tree;

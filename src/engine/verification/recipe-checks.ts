@@ -3,6 +3,7 @@ import { firstOfEach } from "../../core/kernel.ts";
 import { checksMax } from "../../core/recipe/recipe.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Tree } from "../../core/tree.ts";
+import { hasOwnRecipe } from "../../core/verify/own-recipe.ts";
 import type { SandboxJob, SandboxProject } from "../../core/verify/sandbox-port.ts";
 import { isForAgent, limitSteps, stepsBeside } from "../../core/verify/skipped-steps.ts";
 import {
@@ -128,6 +129,18 @@ async function tryCheck(
 
 export const checksOf = (run: Run): readonly RecipeCheck[] =>
   run.baseTests.findings?.test.checks ?? [];
+
+/** A change with its own recipe may replace a tool. Its author then calls that check outdated. */
+export function checksFor(
+  run: Run,
+  { base, tree }: { readonly base: Tree; readonly tree: Tree },
+  outdated: readonly string[],
+) {
+  const { kept = [], dropped = [] } = Object.groupBy(checksOf(run), ({ command }) =>
+    outdated.includes(command) && hasOwnRecipe(base, tree) ? "dropped" : "kept",
+  );
+  return { kept, dropped };
+}
 
 /** @returns the first check that passes on the base and fails on the tree, with its output. */
 export function findBrokenCheck(

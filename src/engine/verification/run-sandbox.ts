@@ -4,7 +4,7 @@ import { assert, ok } from "../../core/kernel.ts";
 import { isSingle, mergedBaseOf } from "../../core/pull-request/state.ts";
 import { testTermsOf } from "../../core/run/base-tests.ts";
 import type { Run } from "../../core/run/state.ts";
-import { commandsOf } from "../../core/run/test-commands.ts";
+import { commandsOf, testOf } from "../../core/run/test-commands.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { samplePart, withoutSetAside } from "../../core/verify/affected-tests.ts";
 import type {
@@ -23,7 +23,8 @@ import { runScene, type SceneSite } from "../../features/application/engine/scen
 import { withApplication } from "../../features/application/model.ts";
 import { applicationOf } from "../../features/application/run.ts";
 import { Aborted } from "../loop/loaded-run.ts";
-import { manifestsFor, type Trees } from "../tree/trees.ts";
+import { manifestsFor } from "../tree/installed-trees.ts";
+import type { Trees } from "../tree/trees.ts";
 import { openJobOutcomes, processKey } from "./job-outcomes.ts";
 import { withoutMachineFaults } from "./machine-faults.ts";
 import {
@@ -37,6 +38,8 @@ import {
   type TrialSandbox,
 } from "./sandbox.ts";
 import type { ScriptCheck } from "./test-script.ts";
+
+const nothingPrepared = ok({ lines: [], warnings: [] });
 
 interface JobUse {
   /** The id of the repository that the job belongs to. */
@@ -62,6 +65,8 @@ export interface ActionSandbox extends RunSandbox {
   readonly trials: TrialSandbox;
   /** A command of the test script, which includes the build that it needs. */
   readonly step: ScriptCheck["run"];
+  /** What the tree's own test script does besides the test command. */
+  scriptOf(tree: Tree): Promise<ScriptCheck | undefined>;
   /** Any job that is no run of the tests, exactly as it is given. */
   readonly probe: SceneSite["run"];
 }
@@ -148,7 +153,7 @@ export function openRunSandboxes(
 
   return (run, tested, signal, metLimit = () => {}) => {
     const owner = run.started.repository?.id ?? null;
-    const { test: command, setup } = commandsOf(run);
+    const { test: command } = commandsOf(run);
     const { limits } = run.started.config;
     const test = run.baseTests.findings?.test;
     // Where a sample stands in for the suite, no job runs all of it.
@@ -160,15 +165,13 @@ export function openRunSandboxes(
     });
     const testMs = testLimitMs(limits, test);
     const commandMs = commandLimitMs(limits);
-    const shared = async (tree: Tree) => ({
-      tree,
-      setup,
-      signal,
-      ...(projectOf && { project: await projectOf(run, tree) }),
-    });
+    async function shared(tree: Tree, installsFrom = tree) {
+      const project = await projectOf?.(run, installsFrom);
+      return { tree, setup: commandsOf(run, project).setup, signal, ...(project && { project }) };
+    }
     const testJob = async (text: string, tree: Tree, scope: TestScope): Promise<SandboxJob> => ({
       ...(await shared(withoutSetAside(isPart(scope) ? tree : withSampledSuite(tree, run), test))),
-      command: text,
+      command: commandsOf(run, await projectOf?.(run, tree)).test ?? text,
       printsReport: true,
       limitMs: test?.time?.limitMs ?? testMs,
       // If the suite is too long, no run of the whole follows to show a broken build.
@@ -178,8 +181,16 @@ export function openRunSandboxes(
     const application = applicationOf(run);
     const probe: SceneSite["run"] = (job, time) =>
       runOnce({ ...job, signal }, time, { ...of("part"), isCommand: true });
-    return {
+    const own: ActionSandbox = {
       probe,
+      async scriptOf(tree) {
+        const script = run.baseTests.findings && testOf(run, await projectOf?.(run, tree))?.script;
+        return script && { ...script, run: own.step };
+      },
+      async install(tree) {
+        const project = await projectOf?.(run, tree);
+        return (project && (await sandbox?.prepare?.(project, signal))) ?? nothingPrepared;
+      },
       async tests(tree, time, scope = "change", base, stop) {
         if (command === null) throw noSandboxError();
         const jobOn = async (one: Tree) => ({
@@ -198,7 +209,7 @@ export function openRunSandboxes(
           command === null ? null : outcomes.known(await testJob(command, base, "base"));
         return outcome && test?.byExitCode ? { ...outcome, byExitCode: true } : outcome;
       },
-      async command({ isUnbuilt, isScene, ...job }, time, isPatient) {
+      async command({ isUnbuilt, isScene, installsFrom, ...job }, time, isPatient) {
         if (isScene) {
           assert(!!application && !!projectOf, "a scene has an application");
           const site = { application, settings: run.started.config, run: probe };
@@ -208,7 +219,8 @@ export function openRunSandboxes(
         const limitMs = isPatient ? slowMachineFactor * usualMs : usualMs;
         const build = isUnbuilt ? { setup: run.started.config.setup } : { buildsOnDemand: true };
         const use = { ...of("part"), isCommand: true };
-        return runOnce({ ...job, ...(await shared(job.tree)), ...build, limitMs }, time, use);
+        const terms = await shared(job.tree, installsFrom);
+        return runOnce({ ...job, ...terms, ...build, limitMs }, time, use);
       },
       async step(command, tree, time, base) {
         // The base's time says nothing about what its script does besides the tests.
@@ -234,15 +246,16 @@ export function openRunSandboxes(
         };
         return runFairly(suite, time, use);
       },
-      async shell(name, tree, text, start) {
+      async shell(name, tree, text, trees) {
         if (sandbox === null) throw noSandboxError();
         // The test command must work in a workspace as it does in a test job.
         const workspace = {
           name,
-          start: start && withoutSetAside(start, test),
+          start: trees && withoutSetAside(trees.start, test),
           mayLackEdits: true,
         };
-        const job = { ...(await shared(withoutSetAside(tree, test))), command: text, workspace };
+        const terms = await shared(withoutSetAside(tree, test), trees?.installsFrom);
+        const job = { ...terms, command: text, workspace };
         const project = job.project && application && withApplication(job.project, application);
         return leaveOutSetAside(
           await runJob(sandbox, { ...job, ...(project && { project }), limitMs: commandMs }),
@@ -259,14 +272,14 @@ export function openRunSandboxes(
       trials: {
         run: (job) => runOnce({ ...job, signal }, 1, of("base")),
         probe: (job) => runOnce({ ...job, signal }, 1, of("part")),
-        prepare: async (project) =>
-          (await sandbox?.prepare?.(project, signal)) ?? ok({ lines: [], warnings: [] }),
+        prepare: async (project) => (await sandbox?.prepare?.(project, signal)) ?? nothingPrepared,
       },
       forget(which) {
         if (which === undefined) doubted.add(owner);
         outcomes.forget(owner, which);
       },
     };
+    return own;
   };
 }
 

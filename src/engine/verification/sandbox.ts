@@ -59,15 +59,24 @@ export interface RunSandbox {
     > & {
       readonly isUnbuilt?: boolean;
       readonly isScene?: true;
+      readonly installsFrom?: Tree;
     },
     time: number,
     isPatient?: boolean,
   ): Promise<SandboxOutcome>;
   /**
    * An agent's command in its workspace. It always runs.
-   * @param start the tree before the agent's first edit, which `git diff` compares with.
+   * @param trees `start` is the one before the agent's first edit, which `git diff` compares with.
+   * An edited manifest may not fit its lockfile yet, so the dependencies are those of another.
    */
-  shell(workspace: string, tree: Tree, command: string, start?: Tree): Promise<SandboxOutcome>;
+  shell(
+    workspace: string,
+    tree: Tree,
+    command: string,
+    trees?: { readonly start: Tree; readonly installsFrom: Tree },
+  ): Promise<SandboxOutcome>;
+  /** Installs the dependencies of a tree, as its first job would. */
+  install?(tree: Tree): ReturnType<NonNullable<Sandbox["prepare"]>>;
   release(workspace: string): Promise<void>;
   /** A generator's job, in a fresh folder. Its outcome says what it did to the files. */
   generate(job: GeneratorJob): Promise<SandboxOutcome>;

@@ -12,7 +12,7 @@ import type { ScriptCheck } from "./test-script.ts";
 
 export interface Candidate {
   readonly base: Tree;
-  /** Files that Quorum prepared for the unit: they take the place of the base's protected ones. */
+  /** The protected files that Quorum has prepared, or that a person will review. */
   readonly prepared?: readonly Change[];
   /** The base with the texts that are judged. */
   readonly tree: Tree;
@@ -92,4 +92,6 @@ export interface ComparedRuns {
   readonly before: SuiteRun;
   readonly after: SuiteRun;
   readonly baseline: Baseline;
+  /** Tests of the base that a port has left behind. */
+  readonly gone: readonly string[];
 }

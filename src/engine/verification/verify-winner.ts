@@ -45,6 +45,7 @@ import {
   restoreProtectedFiles,
   seesFailure,
 } from "../../core/verify/forged-reports.ts";
+import { comparableReport, portsTests } from "../../core/verify/ported-tests.ts";
 import { exitCodeRunner, readOutcome, readTimes } from "../../core/verify/test-report.ts";
 import { isLongSuite, partLimitMs } from "../../core/verify/time-limits.ts";
 import { namesWith } from "../../core/verify/usable-test-command.ts";
@@ -53,8 +54,10 @@ import {
   requirementsCitedIn,
 } from "../../features/specification/model/section.ts";
 import { changesBetween } from "../tree/merge.ts";
+import { withoutPrepared } from "../tree/trees.ts";
 import { flakyNote, repeatAlone, repeatNewTests, repeatsOfWinner } from "./flaky-test-reruns.ts";
-import { checksOf, findBrokenCheck } from "./recipe-checks.ts";
+import { findBlindTests, findBrokenInstall } from "./own-recipe.ts";
+import { checksFor, findBrokenCheck } from "./recipe-checks.ts";
 import { allEnded, testsOn, withoutFiles, type RunSandbox } from "./sandbox.ts";
 import {
   runSuite,
@@ -131,6 +134,7 @@ export async function judgeCandidate(candidate: Candidate, given: RunTests): Pro
     ...passed,
     ...(steady.length > 0 && { own: { names: limitNames(steady), runs: candidate.runs } }),
     ...(red.length > 0 && { red: limitNames(red) }),
+    ...(runs.gone.length > 0 && { gone: runs.gone.slice(0, goneMax).map(clipName) }),
   };
 }
 
@@ -195,19 +199,19 @@ async function compareWithBase(
   const after = await runSuite(tests, tree, 1, scope);
   if (after.kind === "limit") return testVerdict("failed", after.because, 0);
   if (after.kind === "unavailable") return testVerdict("inconclusive", after.because, 0);
-  const first = { before, after, baseline: baselineOf(before.ran) };
+  const { report, gone = [] } = comparableReport(before.ran, after.ran, {
+    base: candidate.base,
+    tree,
+  });
+  const first = { before, after, baseline: baselineOf(report), gone };
   const result = verdictAgainst(candidate, first.baseline, after);
   if (result.kind !== "failed") return { ...first, result };
   const { base, elected, narrow } = candidate;
   // A test that does not load on the base is not among the elected names.
   const isOwn = (name: string): boolean =>
-    !before.ran.tests.has(name) ||
+    !report.tests.has(name) ||
     elected.names.some((one) => one === name || endsWithTestName(name, one));
-  const { failed, lost } = casesOf(
-    first.baseline,
-    after.ran,
-    retiredBy(candidate, before.ran, after),
-  );
+  const { failed, lost } = casesOf(first.baseline, after.ran, retiredBy(candidate, report, after));
   const names = [...failed, ...lost].filter((name) => !isOwn(name));
   const isAboutOthers = after.ran.complete && names.length > 0 && !failed.some(isOwn);
   // An exit code is the only result, so setting it aside would leave no evidence.
@@ -222,7 +226,8 @@ async function compareWithBase(
   return { ...first, baseline, result: verdictAgainst(candidate, baseline, after) };
 }
 
-const namesMax = 60;
+const [namesMax, goneMax] = [60, 500];
+const clipName = (name: string): string => name.slice(0, 200);
 
 /** Limits the names, but keeps one for each requirement that a name cites at its end. */
 const limitNames = (names: readonly string[]): readonly string[] =>
@@ -230,7 +235,7 @@ const limitNames = (names: readonly string[]): readonly string[] =>
     (name) =>
       requirementsCitedIn(name).length > requirementsCitedIn(name.slice(0, 200)).length
         ? `…${name.slice(-199)}`
-        : name.slice(0, 200),
+        : clipName(name),
   );
 
 const retiredBy = ({ elected, outdated }: Candidate, base: TestReport, { ran }: SuiteRun) =>
@@ -296,12 +301,22 @@ export async function judgeWithinLimit(
   sandbox: RunSandbox,
   affected: readonly string[] | null = null,
 ): Promise<Judgement> {
-  const [judged, broken] = await allEnded([
-    judgeByTests(run, candidate, sandbox, affected),
-    findBrokenCheck(checksOf(run), candidate.base, candidate.tree, sandbox),
+  const uninstalled = await findBrokenInstall(candidate, sandbox);
+  if (uninstalled) return testVerdict("failed", uninstalled, 0);
+  const { base, tree, outdated, authored } = candidate;
+  const { kept, dropped } = checksFor(run, candidate, outdated);
+  // Tests that were ported cannot run without their author's edits.
+  const ported = { ...candidate, authored: portsTests(base, tree) ? [] : authored };
+  const [judged, ...problems] = await allEnded([
+    judgeByTests(run, ported, sandbox, affected),
+    findBrokenCheck(kept, base, tree, sandbox),
+    findBlindTests(candidate, commandsOf(run).test ?? "", sandbox),
   ]);
-  const isRefused = judged.verdict === "passed" && broken !== null;
-  return isRefused ? testVerdict("failed", broken, judged.tests) : judged;
+  if (judged.verdict !== "passed") return judged;
+  const problem = problems.find((one) => one !== null);
+  if (problem) return testVerdict("failed", problem, judged.tests);
+  const gone = [...dropped.map(({ command }) => command), ...(judged.gone ?? [])];
+  return gone.length > 0 ? { ...judged, gone } : judged;
 }
 
 /** Runs the whole suite, or the same part of it on the base and the change. */
@@ -424,10 +439,12 @@ export function untouchedCasesIn(run: Run, change: TreeChange, outdated: readonl
  * The whole suite's outcome on a base, for work that can do without it. A long suite is not started
  * for that, as it would be after a restart or on a branch that has moved.
  */
-export const testBaseIfQuick = async (run: Run, sandbox: RunSandbox, base: Tree) =>
-  isLongSuite(run.baseTests.findings?.test)
+export async function testBaseIfQuick(run: Run, sandbox: RunSandbox, today: Tree) {
+  const base = withoutPrepared(today);
+  return isLongSuite(run.baseTests.findings?.test)
     ? ((await sandbox.knownTests?.(base)) ?? null)
     : testsOn(sandbox, base)(base, 1);
+}
 
 /** What is known of how long each test file takes. */
 export async function timedSuiteOf(run: Run, sandbox: RunSandbox, base: Tree): Promise<TimedSuite> {

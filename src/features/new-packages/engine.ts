@@ -8,7 +8,7 @@ import type { Performer } from "../../engine/actions/context.ts";
 import { OutsideError, type Repository } from "../../engine/ports.ts";
 import { digestAt } from "../../engine/tree/digest.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
-import { withFilesToInstall } from "../../engine/tree/trees.ts";
+import { withFiles } from "../../engine/tree/trees.ts";
 import { projectOf, runJob } from "../../engine/verification/run-sandbox.ts";
 import { noSandboxError, requireRan } from "../../engine/verification/sandbox.ts";
 import { inSections, readSections, shellWord } from "../../languages/manifests.ts";
@@ -73,7 +73,7 @@ async function addPackages(
   const after = await withPackages(before, packages, place);
   if (!after.ok) return after;
   const files = filesBetween(before, after.value);
-  const manifests = withFilesToInstall(project.manifests, files);
+  const manifests = withFiles(project.manifests, files);
   const installed = await sandbox.prepare?.({ ...project, manifests }, signal);
   signal.throwIfAborted();
   if (!installed || installed.ok) return ok(files);

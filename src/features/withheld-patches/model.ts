@@ -1,12 +1,6 @@
 // An agent's refused edits of protected files, which a person gets as a patch.
 import { diffOf, mergeText } from "../../core/patch/diff.ts";
-import { readManifest } from "../../core/red-flags/manifest-edits.ts";
-import {
-  isPartlyEditable,
-  isProtectedPath,
-  manifestFormatOf,
-} from "../../core/red-flags/test-and-protected-paths.ts";
-import { textAt, type Change, type Path, type Tree } from "../../core/tree.ts";
+import { textAt, type Change, type Tree } from "../../core/tree.ts";
 
 /** A longer patch would have to be cut, and then could not be applied. */
 export const withheldCharsMax = 4000;
@@ -15,13 +9,6 @@ export interface WithheldChange extends Change {
   /** The text that the agent edited. */
   readonly from: string;
 }
-
-/** An edit that breaks a manifest or ignores the repository's files is only a mistake. */
-export const isWorthProposing = (before: Tree, after: Tree, path: Path): boolean =>
-  isPartlyEditable(path, before)
-    ? readManifest(after, path).ok ||
-      (manifestFormatOf(path) !== undefined && !readManifest(before, path).ok)
-    : isProtectedPath(path, before);
 
 /** A later change of a file replaces the earlier one. */
 export function withholdChanges(

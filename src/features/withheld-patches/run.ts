@@ -3,6 +3,10 @@ import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { diffsByFile } from "./model.ts";
 
+/** Whether a change of the file cannot be pushed, and is handed over as a patch. */
+export const isWithheld = (_run: Run, path: string): boolean =>
+  /^\.github\/workflows\//iu.test(path);
+
 /** A diff for each file: of one unit, or of all units and child runs. */
 export function withheldIn(run: Run, unit?: number): readonly string[] {
   const diffs = run.units

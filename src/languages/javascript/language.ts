@@ -1,6 +1,5 @@
 // JavaScript and TypeScript.
 import type { LanguageSupport } from "../language.ts";
-import { editableManifests } from "./editable-manifests.ts";
 import { modules } from "./modules.ts";
 import { findPublicModules } from "./public-names.ts";
 import { redFlags } from "./red-flags.ts";
@@ -46,7 +45,6 @@ export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = 
     lockfiles: ["package-lock.json", "npm-shrinkwrap.json", "yarn.lock", "pnpm-lock.yaml"],
   },
   declarations,
-  editableManifests,
   examples,
   marking,
   modules,

@@ -3,7 +3,7 @@ import type { LanguageSupport } from "../language.ts";
 import { redFlags } from "./red-flags.ts";
 import { declarations, marking, modules, rules } from "./syntax.ts";
 import { testing } from "./testing.ts";
-import { editableManifests, tooling } from "./tooling.ts";
+import { tooling } from "./tooling.ts";
 
 export const php: LanguageSupport<"php"> = {
   grammars: {
@@ -24,7 +24,6 @@ export const php: LanguageSupport<"php"> = {
     lockfiles: ["composer.lock"],
   },
   declarations,
-  editableManifests,
   marking,
   modules,
   redFlags,

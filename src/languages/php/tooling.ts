@@ -1,25 +1,11 @@
 // How PHP repositories are tested. Composer packages are not installed.
 import semver from "semver";
 import type { Tree } from "../../core/tree.ts";
-import { parseStrictJson, type ManifestFormat } from "../editable-manifests.ts";
-import { entriesOf, field, hasFile, readJson } from "../manifests.ts";
+import { field, hasFile, readJson } from "../manifests.ts";
 import type { ToolchainNeed, Tooling } from "../tooling.ts";
 
 const settingsOf = (tree: Tree): string | undefined =>
   ["phpunit.xml", "phpunit.dist.xml", "phpunit.xml.dist"].find((name) => hasFile(tree, name));
-
-export const editableManifests: readonly ManifestFormat[] = [
-  {
-    file: "composer.json",
-    parse: parseStrictJson,
-    editable: new Set(["autoload/psr-4", "bin", "archive", "description", "keywords"]),
-    // These could load the repository's classes in place of the test runner's.
-    exceptions: (manifest) =>
-      entriesOf(field(manifest, "autoload", "psr-4"))
-        .filter(([prefix]) => /^(?:PHPUnit|SebastianBergmann)\b/iu.test(prefix))
-        .map((entry) => JSON.stringify(entry)),
-  },
-];
 
 /** A `composer.json` that does not require PHP often only publishes a library for browsers. */
 function toolchains(tree: Tree): readonly ToolchainNeed[] {

@@ -1,6 +1,5 @@
 // Python.
 import type { LanguageSupport } from "../language.ts";
-import { editableManifests } from "./editable-manifests.ts";
 import { style } from "./manifests.ts";
 import { findPublicModules } from "./public-names.ts";
 import { redFlags } from "./red-flags.ts";
@@ -37,7 +36,6 @@ export const python: LanguageSupport<"python"> = {
   },
   caches,
   declarations,
-  editableManifests,
   examples,
   marking,
   modules,

@@ -4,7 +4,7 @@ import { redFlags } from "./red-flags.ts";
 import { rustHarness } from "./scripts.ts";
 import { declarations, marking, modules, rules } from "./syntax.ts";
 import { testing } from "./testing.ts";
-import { caches, editableManifests, packaging, starters, style, tooling } from "./tooling.ts";
+import { caches, packaging, starters, style, tooling } from "./tooling.ts";
 
 export const rust: LanguageSupport<"rust"> = {
   grammars: {
@@ -22,7 +22,6 @@ export const rust: LanguageSupport<"rust"> = {
     lockfiles: ["cargo.lock"],
   },
   declarations,
-  editableManifests,
   marking,
   modules,
   redFlags,

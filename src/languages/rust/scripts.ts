@@ -48,7 +48,8 @@ export function rustHarness(path: Path, tree: Tree): Harness | null {
         ".quorum-build.cjs": builder,
       };
       const job = superviseScript(on, files, "./.quorum-program");
-      return { tree: job.tree, command: `${helperNode} .quorum-build.cjs && ${job.command}` };
+      const command = `${helperNode} .quorum-build.cjs && ${job.command}`;
+      return { tree: job.tree, command, installsFrom: on };
     },
     scriptOf: (setup, calls) =>
       [setup, ...calls.map((call) => `show(r####"${call}"####, || { ${call} });`)].join("\n"),

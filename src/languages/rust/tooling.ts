@@ -1,8 +1,6 @@
 // How Cargo packages and workspaces are installed, tested, formatted and set up.
-import { parse, stringify } from "smol-toml";
 import { no, ok } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
-import type { ManifestFormat } from "../editable-manifests.ts";
 import {
   field,
   hasFile,
@@ -13,7 +11,6 @@ import {
   stringsOf,
 } from "../manifests.ts";
 import { filesAbove, lockedInToml, type Packaging } from "../packages.ts";
-import { wordSet } from "../red-flags.ts";
 import { fileLike, fileWith, usedTools, type StyleRow } from "../style.ts";
 import { helperNode } from "../supervisor.ts";
 import { foldersWith, type BuildCache } from "../testing.ts";
@@ -32,19 +29,6 @@ export const tooling: Tooling = { toolchains, installs, hasMember, testCandidate
 const manifest = "Cargo.toml";
 const pinned = /^(?:\d+(?:\.\d+){1,2}|(?:nightly|beta)[\d-]*)/u;
 const release = /^\d+(?:\.\d+){1,2}/u;
-
-/** `features` is left out, because it turns dependencies and tests on and off. */
-export const editableManifests: readonly ManifestFormat[] = [
-  {
-    file: manifest,
-    parse,
-    write: stringify,
-    editable: wordSet([
-      "bin/*/name bin/*/path example/*/name example/*/path lib/name package/default-run",
-      "package/include package/exclude package/description package/keywords package/categories",
-    ]),
-  },
-];
 
 function toolchains(tree: Tree): readonly ToolchainNeed[] {
   return hasFile(tree, manifest) ? [{ program: "cargo", version: versionOf(tree) }] : [];

@@ -23,15 +23,16 @@ const approve = "ANSWER\napprove";
 it.each([coding, examining(patch)])("names the protected files to the role $role", async (task) => {
   const files = {
     ".github/a.yml": "",
-    ".github/b.yml": "",
+    ".github/quorum.yml": "",
     "setup.cfg": "",
     "tox.ini": "",
     Makefile: "",
   };
   const place = workplace({ files, unit: { files: ["src/round.mjs", "Makefile"] } });
   const { seen } = await ask(place, task, "ANSWER as it is");
-  expect(seen[0]).toContain("files of their kind: tox.ini, .github/.\n");
-  expect(seen[0]).toContain("\nsetup.cfg: options.entry_points, ");
+  expect(seen[0]).toContain("reads that diff first: setup.cfg, tox.ini, Makefile, .github/.");
+  expect(seen[0]).toContain("The plan names: Makefile.");
+  expect(seen[0]).toContain("files of their kind: .github/quorum.yml.");
 });
 
 it.each([examining(patch), votingOn(patch)])(
@@ -60,11 +61,10 @@ it("lists no call as working today that reports an error", async () => {
   ]);
 });
 
-it("names to the brief's author only the files that no brief can release", async () => {
-  const place = workplace({ files: { "setup.cfg": "", "tox.ini": "", Makefile: "" } });
+it("tells the brief's author which files are protected, and which can never change", async () => {
+  const place = workplace({ files: { "tox.ini": "", CODEOWNERS: "" } });
   const { seen } = await ask(place, { role: "brief", faults: [] });
-  expect(seen[0]).toContain("files of their kind: tox.ini.\n");
-  expect(seen[0]).toContain("\nsetup.cfg: options.entry_points, ");
+  expect(seen[0]).toContain("\ntox.ini\nThese can never change: CODEOWNERS.");
 });
 
 it("names the tests that fail on the base", async () => {

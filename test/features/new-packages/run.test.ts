@@ -7,7 +7,7 @@ import { statusReply } from "../../../src/core/report/status-comment.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Started } from "../../../src/core/run/started.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { manifestsFor, preparedChanges } from "../../../src/engine/tree/trees.ts";
+import { preparedChanges } from "../../../src/engine/tree/trees.ts";
 import { plannedPackages } from "../../../src/features/new-packages/report.ts";
 import {
   isNamedByMaintainer,
@@ -156,26 +156,8 @@ it("asks again if a new brief names another version", () => {
   expect(due(plus(run, briefed(planOf(adding("u1", "a 2")), { unit: 0 })))).toEqual([]);
 });
 
-it("installs from recorded manifests only, and overwrites nobody's change", () => {
+it("overwrites nobody's change of a manifest", () => {
   const run = plus(two(), approve("a"), prepared(0));
-  const base = treeOf({});
-  const other = treeOf({ "package.json": "not approved" });
-  const own = treeOf({ "package.json": "approved", ".npmrc": "not approved" });
-  expect(manifestsFor(run, base, other)).toBe(base);
-  expect(manifestsFor(run, base, own)).toEqual(treeOf({ "package.json": "approved" }));
-  expect(preparedChanges(run, 0, base)).toEqual({ ok: true, value: files });
-  expect(preparedChanges(run, 0, other)).toMatchObject({ ok: false });
-});
-
-it("installs an approved package without what agents declared before or after it", () => {
-  const [head, added] = ['[package]\nname = "z"\n', '\n[dependencies]\na = "1"\n'];
-  const cargo = (text: string) => treeOf({ "Cargo.toml": head + text });
-  const content = `${head}${added}[[bin]]\nname = "earlier"\n`;
-  const path = wanted("a in Cargo.toml").manifest;
-  const event = { ...prepared(0), files: [{ path, entry: { ...entry, content }, replaces: null }] };
-  const [run, base] = [plus(two(), approve("a"), event), cargo("")];
-  const edited = cargo(`${added}[[bin]]\nname = "later"\n`);
-  expect(manifestsFor(run, base, edited).get(path)?.content).toBe(head + added);
-  expect(manifestsFor(run, base, edited)).toBe(manifestsFor(run, base, edited));
-  expect(manifestsFor(run, base, cargo(`${added}b = "1"\n`))).toBe(base);
+  expect(preparedChanges(run, 0, treeOf({}))).toEqual({ ok: true, value: files });
+  expect(preparedChanges(run, 0, treeOf({ "package.json": "other" }))).toMatchObject({ ok: false });
 });

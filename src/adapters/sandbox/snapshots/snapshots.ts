@@ -18,6 +18,7 @@ import type {
   SandboxProject,
 } from "../../../core/verify/sandbox-port.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
+import { isJobFile } from "../../../core/verify/own-recipe.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import { insideTree } from "../bubblewrap.ts";
 import { layerIn, whileHeld } from "../install/cache.ts";
@@ -38,9 +39,6 @@ const dispensed: SandboxOutcome = { kind: "finished", code: 126, output: "", ms:
 /** Linux takes no argument of 128 KiB. */
 const pathBytesMax = 100_000;
 const insideBuilt = "/opt/built";
-
-/** Scripts and contracts bring files that no build reads. */
-const isQuorums = (path: string): boolean => /^\.quorum-|(?:^|\/)quorumscript\//u.test(path);
 
 /** A generator must write its files itself, and online jobs change what is installed. */
 const mayUseSnapshot = ({ workspace, registries }: SandboxJob, project: SandboxProject): boolean =>
@@ -147,7 +145,7 @@ function requestOf(
   const base = project.manifests;
   const caches = cachesOf(project).filter((cache) => isRenewedIn(cache, job));
   const changes = changesBetween(base, job.tree).filter(
-    ({ path }) => base.has(path) || !isQuorums(path),
+    ({ path }) => base.has(path) || !isJobFile(path),
   );
   return { job, provision, caches, base, changes, scope: [project.base.head, ...scope] };
 }

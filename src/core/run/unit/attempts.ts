@@ -158,7 +158,7 @@ export function recordVerification(
 ): UnitState {
   const { phase } = state;
   if (event.attempt !== state.attempt || phase.kind !== "elected") return state;
-  const { verdict, because, onto, tests, own, red, part, provers } = event;
+  const { verdict, because, onto, tests, own, red, gone, part, provers } = event;
   if (verdict === "inconclusive") return countInconclusive(state, event);
   if (verdict === "failed") {
     const known = event.missed && phase.won ? withMissedFailure(state) : state;
@@ -167,7 +167,8 @@ export function recordVerification(
   // A slow verification on an older head must not replace the one on the current head.
   if (phase.verifiedOnto === context.target && onto !== context.target) return state;
   const runs = (phase.proof?.runs ?? 0) + (own?.runs ?? 1);
-  const proof = { tests, own: own?.names ?? [], runs, ...definedFields({ red, part, provers }) };
+  const more = definedFields({ red, gone, part, provers });
+  const proof = { tests, own: own?.names ?? [], runs, ...more };
   return { ...state, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };
 }
 

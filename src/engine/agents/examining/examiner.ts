@@ -234,10 +234,12 @@ export function aboutVersions(
 const switchingDraft = (first: Tree, current: () => AgentDraft): AgentDraft => ({
   first,
   memory: {},
+  installsFrom: () => current().first,
   tree: () => current().tree(),
   edits: () => current().edits(),
   solution: (issue, planned) => current().solution(issue, planned),
   clear: () => current().clear(),
+  dropForbidden: () => current().dropForbidden(),
   adopt: (changes) => current().adopt(changes),
   apply: (edits) => current().apply(edits),
   applyText: (text) => current().applyText(text),

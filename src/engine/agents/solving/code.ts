@@ -2,7 +2,7 @@
 // types, tests and contracts.
 import { testDuties } from "../../../features/specification/run.ts";
 import { codeExcerpts, testExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
-import type { Patch, Solution, Suite, TaskOf } from "../../../core/election/election.ts";
+import type { Answer, Patch, Solution, Suite, TaskOf } from "../../../core/election/election.ts";
 import { smallFixLinesMax } from "../../../core/election/revision.ts";
 import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
@@ -23,6 +23,8 @@ import {
   withoutSlowFiles,
 } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
+import { hasOwnRecipe } from "../../../core/verify/own-recipe.ts";
+import { portsTests } from "../../../core/verify/ported-tests.ts";
 import { isOutdated } from "../../../core/verify/test-baseline.ts";
 import { plantedFault } from "../../../core/verify/test-report.ts";
 import { isLongSuite } from "../../../core/verify/time-limits.ts";
@@ -38,7 +40,9 @@ import { hasSpentShare } from "../../../features/setup-agent/engine/agent.ts";
 import { withSummary } from "../../editor/summary.ts";
 import { pathIn } from "../../../languages/manifests.ts";
 import { changesBetween } from "../../tree/merge.ts";
-import { checksOf, findBrokenCheck } from "../../verification/recipe-checks.ts";
+import { withoutPrepared } from "../../tree/trees.ts";
+import { findBlindTests, findBrokenInstall } from "../../verification/own-recipe.ts";
+import { checksFor, findBrokenCheck } from "../../verification/recipe-checks.ts";
 import { allEnded, requireRan, type RunSandbox } from "../../verification/sandbox.ts";
 import { hasSlowTries, testsNearIn, timedSuiteOf } from "../../verification/verify-winner.ts";
 import {
@@ -66,6 +70,7 @@ import {
   movesCode,
   reportOf,
   tryTests,
+  type TriedTests,
 } from "./test-runs-in-tries.ts";
 import { startSuite, staysRed, trySuite, untriedSuite } from "./tests.ts";
 
@@ -242,34 +247,45 @@ const failedTry = ({ diff }: Patch, cause: string) => ({
   draft: diff,
 });
 
+const replacedCheck = "If the issue replaces this tool, name the command in a line `outdated:`.";
+
 async function tryCode(
   patch: Patch,
   context: UnitContext,
   tests: Patch | undefined,
 ): Promise<CheckedAnswer> {
-  const { sandbox, tree } = context;
+  const { run, unit, sandbox, tree } = context;
   const answer = { kind: "code", ...patch } as const;
   const after = treeAfterEdits(tree, patch.edits);
-  if (sandbox === null || onlyProves(context.run)) return { answer };
-  const quick = checksOf(context.run).filter(({ ms }) => ms <= tryMsMax);
+  if (sandbox === null || onlyProves(run)) return { answer };
+  const base = withoutPrepared(tree);
+  const sides = { base, tree: treeAfterEdits(tree, [...(tests?.edits ?? []), ...patch.edits]) };
+  const uninstalled = await findBrokenInstall(sides, sandbox);
+  if (uninstalled) return failTry(failedTry(patch, "the install fails"), uninstalled);
+  const quick = checksFor(run, sides, unit.outdated).kept.filter(({ ms }) => ms <= tryMsMax);
   // Quorum's own type check is only a guess at the repository's.
   const { errors, areUsual } = quick.some(({ command }) => /tsc|type/u.test(command))
     ? noTypeErrors
-    : await findTypeErrors(sandbox, tree, after, patch);
+    : await findTypeErrors(sandbox, base, after, patch);
   const typeProblem = `New type errors:\n${errors.slice(0, 10).join("\n")}`;
   if (errors.length > 0 && !areUsual) {
     const cause = `the type check fails: ${errors[0]?.replace(/\(\d+,\d+\)/u, "")}`;
     return failTry(failedTry(patch, cause), typeProblem);
   }
-  const whole = treeAfterEdits(tree, [...(tests?.edits ?? []), ...patch.edits]);
-  const [existing, broken] = await allEnded([
-    tryExisting(patch, after, { ...context, sandbox }, tests),
-    findBrokenCheck(quick, tree, whole, sandbox),
+  const [existing, broken, blind] = await allEnded([
+    tryExisting(patch, after, { ...context, sandbox }, tests, portsTests(base, sides.tree)),
+    findBrokenCheck(quick, base, sides.tree, sandbox),
+    findBlindTests(sides, shownTestCommand(run), sandbox),
   ]);
+  if (blind) return failTry(failedTry(patch, blind), blind);
   if (existing?.feedback) return existing;
   if (broken !== null) {
     const offer = tests ? undefined : "If that is only because the tests have yet to change";
-    return failTry(answer, broken, offer);
+    return failTry(
+      answer,
+      hasOwnRecipe(base, sides.tree) ? `${broken}\n${replacedCheck}` : broken,
+      offer,
+    );
   }
   if (existing) return existing;
   // A check whose errors the base has too may not be the one that the repository uses.
@@ -281,6 +297,7 @@ async function tryCode(
  * Runs the existing tests as they are, so that no edit of a test can hide what the code breaks.
  * @param tests the same author's new tests. With them, a failure that new or rewritten tests may
  * cure is left to their own try.
+ * @param arePorted its author has rewritten them for the change's own recipe.
  * @returns null where the existing tests find nothing.
  */
 async function tryExisting(
@@ -288,12 +305,14 @@ async function tryExisting(
   after: Tree,
   context: SandboxedContext,
   tests: Patch | undefined,
+  arePorted: boolean,
 ): Promise<CheckedAnswer | null> {
   const { unit } = context;
   const answer = { kind: "code", ...patch } as const;
   const wanted = await testFilesFor(after, tests, context);
   if (wanted?.length === 0) return null;
   const tried = await tryTests(context, unit, patch.edits, [], wanted ?? [], tests?.edits);
+  if (arePorted) return judgeBeforePort(answer, tried, unit.outdated);
   if (context.run.baseTests.findings?.test.isBuildOnly && failuresIn(tried).length > 0) {
     const problem = `The repository's checks fail with your edits:\n${tried.tail}`;
     return failTry(failedTry(patch, "the build, type check or linter fails"), problem);
@@ -340,6 +359,14 @@ async function tryExisting(
     return failTry(answer, problem, "If that is only because the new tests are missing");
   }
   return null;
+}
+
+/** Old tests that still load may show a regression that their rewritten form would hide. */
+function judgeBeforePort(answer: Answer, tried: TriedTests, outdated: readonly string[]) {
+  const failed = leavesIn(tried.failed).filter(({ name }) => !isOutdated(name, outdated));
+  if (tried.broken !== null || tried.lost.length > 0 || failed.length === 0) return null;
+  const problem = `Without your edits of them, these tests fail:\n${failuresText(failed)}`;
+  return failTry(answer, problem, "If that is only because they use what the issue replaces");
 }
 
 /** Whether the unit can still get a new brief, so that its authors may object to this one. */

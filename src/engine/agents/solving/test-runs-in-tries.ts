@@ -32,11 +32,13 @@ import {
   withTestsSetAside,
   type CaseChanges,
 } from "../../../core/verify/test-baseline.ts";
+import { comparableReport } from "../../../core/verify/ported-tests.ts";
 import { exitCodeRunner, readOutcome } from "../../../core/verify/test-report.ts";
 import { isLongSuite, testLimitMs } from "../../../core/verify/time-limits.ts";
 import { causeIn, namesWith } from "../../../core/verify/usable-test-command.ts";
 import { pathIn } from "../../../languages/manifests.ts";
 import { supportAt } from "../../../languages/table.ts";
+import { withoutPrepared } from "../../tree/trees.ts";
 import { repeatAlone, repeatsOfTry, runToEnd } from "../../verification/flaky-test-reruns.ts";
 import { machineFault } from "../../verification/machine-faults.ts";
 import {
@@ -98,6 +100,8 @@ export interface TriedTests extends Pick<CaseChanges, "fresh" | "lost"> {
   readonly failed: SuiteRun["failed"];
   /** Tests that fail and do not count: they fail on today's code too, or pass alone. */
   readonly setAside: readonly string[];
+  /** Present if the tests are ported: those of today's code that no longer run. */
+  readonly gone?: readonly string[];
   /** New cases that the runner skipped. */
   readonly skipped: readonly string[];
   /** Why the run says nothing about single cases, in a few words; null where it does. */
@@ -130,7 +134,7 @@ interface Trying {
  * @param withheld edits of tests that are not applied. Their files run in any case, as they were.
  */
 export async function runFirstJob(
-  { run, tree, onStep, sandbox: given }: SandboxedPlace,
+  { run, tree: prepared, onStep, sandbox: given }: SandboxedPlace,
   { outdated, onlyTests }: Pick<Unit, "outdated" | "onlyTests">,
   code: readonly Edit[],
   tests: readonly Edit[],
@@ -138,8 +142,9 @@ export async function runFirstJob(
   withheld: readonly Edit[] = [],
 ) {
   const required = withheld.map(({ path }) => path);
-  const changed = treeAfterEdits(tree, combineEdits(code, tests));
-  const withTests = { base: tree, tree: treeAfterEdits(tree, tests) };
+  const tree = withoutPrepared(prepared);
+  const changed = treeAfterEdits(prepared, combineEdits(code, tests));
+  const withTests = { base: tree, tree: treeAfterEdits(prepared, tests) };
   const change = tests.length > 0 ? withTests : { base: tree, tree: changed };
   const near = partOf(run, change, wanted.length > 0 ? wanted : null, required, tryMsMax);
   const sandbox = near ? withoutFiles(given, near.deletions) : given;
@@ -149,7 +154,7 @@ export async function runFirstJob(
   const files = wanted.length > 0 ? wanted : sampleFileOf(run, tree);
   const trying = { run, base: tree, changed, outdated, code, tests, whole, isPartial: !isWhole };
   const slow = isWhole || onlyTests ? [] : await slowCasesToOmit(trying, sandbox, required);
-  const edited = { base: tree, tree: treeAfterEdits(tree, [...tests, ...withheld]) };
+  const edited = { base: tree, tree: treeAfterEdits(prepared, [...tests, ...withheld]) };
   const untouched = untouchedCasesIn(run, edited, outdated);
   function narrow(...more: readonly Path[]): readonly Omission[] {
     const leaving = (names: readonly string[]) =>
@@ -303,10 +308,11 @@ function isSurprise(tried: TriedTests, { tests, outdated }: Trying, mustPass: bo
 async function compareRuns(
   trying: Trying,
   repeat: RunTests,
-  before: SuiteReport,
+  onBase: SuiteReport,
   after: SuiteReport,
 ): Promise<TriedTests> {
-  const { run, outdated, tests } = trying;
+  const { run, base, changed, outdated, tests } = trying;
+  const { report: before, gone } = comparableReport(onBase, after, { base, tree: changed });
   const byExitCode = run.baseTests.findings?.test.byExitCode === true;
   const retired = tests.length === 0 ? [] : retiredIn(before, after, outdated);
   const excused = await findExcused(trying, repeat, before, after);
@@ -326,6 +332,7 @@ async function compareRuns(
     byExitCode && cases.failed.length > 0 && tests.length === 0 && outdated.length > 0;
   return {
     ...cases,
+    ...(gone && { gone }),
     failed: byExitCode
       ? cases.failed.map((name) => ({ name, error: tailOf(after.output, 4000) }))
       : errorsOf(after, after.output, cases.failed),

@@ -12,9 +12,11 @@ import type { Section } from "../../../core/prompts/question.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
+import { listFirst } from "../../../core/text/clip.ts";
 import { findPath, type Tree } from "../../../core/tree.ts";
 import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
+import { isOutdated } from "../../../core/verify/test-baseline.ts";
 import { importSection } from "../../../features/new-project/prompts.ts";
 import { reviewedEdits } from "../../requests/review-comments.ts";
 import { missingCitationText, testDuties } from "../../../features/specification/run.ts";
@@ -153,8 +155,11 @@ export async function trySuite(
     tryTests(running, unit, code.edits, tests.edits),
     redCases ? null : tryNewTests(tests, running, true),
   ]);
-  const today: CheckedAnswer = redCases?.every((name) => own.fresh.includes(name))
-    ? { answer: { ...untriedSuite(tests), red: true, cases: own.fresh } }
+  // Ported tests need not show anything new, and may have other names on today's code.
+  const isKnown = own.gone !== undefined || redCases?.every((name) => own.fresh.includes(name));
+  const red = tried === null || (tried.answer.kind === "tests" && tried.answer.red);
+  const today: CheckedAnswer = isKnown
+    ? { answer: { ...untriedSuite(tests), red, cases: own.fresh } }
     : (tried ?? (await tryNewTests(tests, running, true)));
   const suite = today.answer.kind === "tests" ? withCasesOfData(today.answer, own) : null;
   const answer = suite ? { ...code, suite } : code;
@@ -165,6 +170,11 @@ export async function trySuite(
     return refuse(ownFailuresText(own), offer, failTestRun);
   }
   if (own.objects) return refuse(`No test fails, but the test command does:\n${own.tail}`);
+  const gone = own.gone?.filter((name) => !isOutdated(name, unit.outdated)) ?? [];
+  if (gone.length > 0) {
+    const problem = `These tests no longer run under their titles: ${listFirst(gone, 30)}`;
+    return refuse(problem, "A maintainer is told. If the issue needs that");
+  }
   // Tests that pass with the code fail today for lack of it, whatever their error says.
   if (today.feedback && !suite?.red) {
     return refuse(today.feedback.problem, suite ? unseenChange : undefined);

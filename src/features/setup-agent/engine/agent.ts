@@ -423,9 +423,14 @@ function openShell(agent: SetupAgent, terms: ShellTerms): Shell {
     return notRun(outcome.because);
   }
   return {
-    async shell(name, tree, text, start) {
+    async shell(name, tree, text, trees) {
       const limitMs = commandLimitMs(terms.settings.limits);
-      const job = { tree, ...terms.environment(), limitMs, workspace: { name, start } };
+      const job = {
+        tree,
+        ...terms.environment(),
+        limitMs,
+        workspace: { name, start: trees?.start },
+      };
       const online = /^\s*online(?:\s*(?:;|&&)\s*|\s+)([^]+)/u.exec(text)?.[1];
       // Only an offline job builds a new workspace.
       const offline = await run({ ...job, command: online === undefined ? text : ":" });

@@ -7,10 +7,10 @@ it.each([
   ["Makefile", ["build-file"]],
   ["tools/rules.mk", ["build-file"]],
   [".env.example", ["build-file"]],
-  [".env.test", ["protected"]],
-  ["src/fixtures/package.json", ["protected"]],
-  [".github/Makefile", ["protected"]],
-  ["package.json", ["protected"]],
+  [".env.test", ["manifest"]],
+  ["src/fixtures/package.json", ["manifest"]],
+  [".github/Makefile", ["manifest"]],
+  ["package.json", ["manifest"]],
 ])("judges %s, which the brief names, as %j", (path, flags) => {
   expect(flagsOf(file(path, "{}", { planned: [path] }))).toEqual(flags);
 });
@@ -29,12 +29,12 @@ it.each([
   ["tests/conftest.py", "build-file"],
   ["test/fixtures/esm/package.json", "build-file"],
   ["testdata/m/go.mod", "build-file"],
-  ["test/package.json", "protected"],
-  ["test/fixtures/esm/package-lock.json", "protected"],
-  ["test/fixtures/esm/.npmrc", "protected"],
-  ["test/fixtures/AGENTS.md", "protected"],
-  ["test/fixtures/.github/package.json", "protected"],
-  ["spec/spec_helper.rb", "protected"],
+  ["test/package.json", "manifest"],
+  ["test/fixtures/esm/package-lock.json", "manifest"],
+  ["test/fixtures/esm/.npmrc", "manifest"],
+  ["test/fixtures/AGENTS.md", "manifest"],
+  ["test/fixtures/.github/package.json", "manifest"],
+  ["spec/spec_helper.rb", "manifest"],
 ])("judges %s, which the brief names among the tests, as %s", (path, flag) => {
   expect(flagsOf(file(path, "{}", { planned: [path], role: "tests" }))).toEqual([flag]);
 });
@@ -48,10 +48,10 @@ it.each([
   ["a new hook", `${hook}\ndef pytest_runtest_makereport(item):\n    return 1\n`, true],
   ["ignored tests", `collect_ignore = ["test_a.py"]\n${hook}`, true],
   ["a plugin", `pytest_plugins = ["mine"]\n${hook}`, true],
-])("judges %s in conftest.py", (_what, text, isRefused) => {
+])("judges %s in a conftest.py that the brief does not name", (_what, text, isRefused) => {
   const path = "tests/conftest.py";
   const flags = flagsOf(
-    file(path, text, { files: { [path]: hook }, planned: [path], role: "tests" }),
+    file(path, text, { files: { [path]: hook }, choosesBuildFiles: true, role: "tests" }),
   );
   expect(flags).toEqual([...(isRefused ? ["protected"] : []), "build-file"]);
 });
