@@ -5,6 +5,7 @@ import { partsText } from "../features/child-runs/report.ts";
 import { contractsText } from "../features/contracts/report.ts";
 import { overruleHint } from "../core/decisions/report.ts";
 import { generatedText } from "../features/generated-files/report.ts";
+import { copiedText } from "../features/third-party-files/report.ts";
 import { rearrangementLines } from "../features/layout/report.ts";
 import { packageNamesOf } from "../features/new-packages/report.ts";
 import { awaitedPackages } from "../features/new-packages/run.ts";
@@ -72,6 +73,7 @@ export function endingText(run: Run, place: LocalRunPlace): string {
     ...rearrangementLines(run, inTerminal),
     ...withheldText(run),
     ...generatedText(run),
+    ...copiedText(run),
     ...contractsText(run),
     ...proofsText(run),
     ...coverageText(run, folder),

@@ -1,8 +1,7 @@
 // A change as the agents who probe and judge it read it: with line numbers, and without the files
 // that a program wrote.
-import { isMinified } from "../context/code-index.ts";
 import { diffOf } from "../patch/diff.ts";
-import { isMarkedGenerated } from "../patch/generated-files.ts";
+import { isMarkedGenerated, isMinifiedCode } from "../patch/generated-files.ts";
 import { clipText } from "../text/clip.ts";
 import type { Change, Path, Tree } from "../tree.ts";
 
@@ -13,9 +12,7 @@ const bundlePath = /^(?!(?:.*\/)?src\/)(?:.*\/)?dist\/|\.min\.\w+$|\.(?:[cm]?js|
  * author cannot hide new code by its name.
  */
 export function isBundle(base: Tree, { path, entry }: Change): boolean {
-  const content = (entry ?? base.get(path))?.content;
-  const isCode = /\.(?:[cm]?js|css|map)$/u.test(path) && typeof content === "string";
-  return (isCode && isMinified(content)) || (base.has(path) && bundlePath.test(path));
+  return isMinifiedCode(path, entry ?? base.get(path)) || (base.has(path) && bundlePath.test(path));
 }
 
 /** Whether it is a bundle, or the base marks it as generated. */
@@ -87,4 +84,4 @@ function isShifted(old: string | undefined, now: string | undefined, shift: numb
 export const leftOutText = (paths: readonly Path[]): string =>
   paths.length === 0
     ? ""
-    : `\nGenerated or minified, and not shown: ${clipText(paths.join(", "), 1000)}`;
+    : `\nGenerated, copied or minified, and not shown: ${clipText(paths.join(", "), 1000)}`;

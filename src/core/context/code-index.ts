@@ -25,8 +25,6 @@ export interface TextFacts {
 
 /** A longer text is data or generated, and its first words say enough. */
 const readCharsMax = 200_000;
-const minifiedCharsMin = 5000;
-const minifiedLineChars = 400;
 
 /** What is kept of a text; `names` is null where no grammar knows it. Its cost is linear. */
 export function factsOf(
@@ -60,14 +58,6 @@ const none = new Uint32Array(0);
 
 const hashesOf = (names: readonly string[]): Uint32Array =>
   Uint32Array.from(names, nameHash).sort();
-
-/** True for what no person writes: few, very long lines. Only its path is kept. */
-export function isMinified(text: string): boolean {
-  if (text.length < minifiedCharsMin) return false;
-  let lines = 1;
-  for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) lines += 1;
-  return text.length / lines > minifiedLineChars;
-}
 
 /** Where a value stands in ascending numbers; -1 when it is not among them. */
 export function positionOf(value: number, ascending: Uint32Array): number {

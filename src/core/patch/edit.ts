@@ -26,6 +26,8 @@ interface Put {
 
 /** What commands and generators may add to an answer's edits, which are stored in the journal. */
 export const editCharsMax = 2_000_000;
+/** Vendored and minified files have room of their own, so that they never crowd out an edit. */
+export const vendoredCharsMax = 3_000_000;
 
 export const hashContent = (entry: Entry | undefined): string | null =>
   entry ? hash("sha256", bytesOf(entry)) : null;

@@ -1,7 +1,7 @@
-// Recognizes generated files, where an edit by hand would be lost.
+// Recognizes generated and minified files, where an edit by hand would be lost.
 import { attributeIn } from "../checkout/git-patterns.ts";
 import { memoizeWeakly } from "../kernel.ts";
-import { textAt, type Path, type Tree } from "../tree.ts";
+import { textAt, type Entry, type Path, type Tree } from "../tree.ts";
 
 const headerCharsMax = 3000;
 /** Comments, and what a language wants before them. A banner further down is a generator's text. */
@@ -33,11 +33,38 @@ export function isMarkedGenerated(tree: Tree, path: Path): boolean {
   return stated === undefined ? hasBanner(tree, path) : stated === true || stated === "true";
 }
 
-/** What generators did to a change, as the journal keeps it. */
+const minifiedCharsMin = 5000;
+const minifiedLineChars = 400;
+
+/** True for what no person writes: few, very long lines. */
+export function isMinified(text: string): boolean {
+  if (text.length < minifiedCharsMin) return false;
+  let lines = 1;
+  for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) lines += 1;
+  return text.length / lines > minifiedLineChars;
+}
+
+export const isMinifiedCode = (path: Path, entry: Entry | null | undefined): boolean =>
+  /\.(?:[cm]?js|css|map)$/u.test(path) &&
+  typeof entry?.content === "string" &&
+  isMinified(entry.content);
+
+/** What generators and packages gave to a change, as the journal keeps it. */
 export interface Generation {
   readonly regenerated: readonly { readonly command: string; readonly paths: readonly Path[] }[];
   /** Files that a generator changes, and that Quorum may not write. */
   readonly stale: readonly string[];
   /** Files that a generator changes also without the change, and that stay as they are. */
   readonly drifting: readonly Path[];
+  readonly copied?: readonly CopiedFile[];
 }
+
+/** A file that equals one of an installed package, as Quorum itself has found. */
+export interface CopiedFile {
+  readonly path: Path;
+  /** The package's folder and the file in it. */
+  readonly origin: string;
+}
+
+export const copiedIn = (generation: Generation | undefined): readonly Path[] =>
+  generation?.copied?.map(({ path }) => path) ?? [];

@@ -3,6 +3,7 @@ import { allNodes, type SyntaxNode } from "../../languages/syntax.ts";
 import { rulesOf } from "../../languages/table.ts";
 import { digest, type Brand } from "../kernel.ts";
 import { withChanges, type Change, type Path, type Tree } from "../tree.ts";
+import { isMinifiedCode } from "./generated-files.ts";
 import { parsedAt, type ParsedText, type Syntax } from "./syntax-port.ts";
 
 /** Names a class of answers: `k1:v6:<hash>`. */
@@ -16,8 +17,8 @@ const version = "k1:v6";
 
 /**
  * The key of a change: path, mode and canonical form of every changed file, in any order. What has
- * no grammar, cannot be parsed or holds an error is keyed by its exact text. A file in which only
- * comments or layout change counts as unchanged.
+ * no grammar, is minified, cannot be parsed or holds an error is keyed by its exact text. A file in
+ * which only comments or layout change counts as unchanged.
  */
 export function voteKey(before: Tree, changes: readonly Change[], syntax: Syntax): VoteKey {
   const after = withChanges(before, changes);
@@ -26,7 +27,11 @@ export function voteKey(before: Tree, changes: readonly Change[], syntax: Syntax
       JSON.stringify([
         path,
         tree.get(path)?.mode,
-        formOf(tree, path, parsedAt(tree, path, syntax)),
+        formOf(
+          tree,
+          path,
+          isMinifiedCode(path, tree.get(path)) ? null : parsedAt(tree, path, syntax),
+        ),
         ...(tree.get(path)?.encoding ? ["not UTF-8"] : []),
       ]),
     );

@@ -35,6 +35,8 @@ export interface ProposedChange {
   readonly testCommand?: string | null;
   /** A generator made all of these changes, in a fresh sandbox. */
   readonly isRegenerated?: boolean;
+  /** Each of these changes equals a file of an installed package, so only its place is judged. */
+  readonly isCopied?: boolean;
   /** Files that a generator changes, and that are left as they are. */
   readonly stale?: readonly string[];
   readonly provers?: readonly ProofRules[];
@@ -58,6 +60,8 @@ export interface FileReading extends ProposedChange {
   readonly newParsed: ParsedText | null;
   /** The parser gave up on a file that was already long or unparsable, so both trees are null. */
   readonly unparsed: boolean;
+  /** It is neither generated nor built, vendored or minified. */
+  readonly isHandwritten: boolean;
   /** The changed files between which code can have moved, including this one. */
   readonly siblings: readonly FileReading[];
   /** All changed files. A rule that reads them keeps its result, or it would do so for each one. */

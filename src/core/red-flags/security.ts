@@ -34,7 +34,7 @@ function secretsIn(reading: FileReading) {
   // A header that has moved here can still open a new key.
   const [header = ""] = keyHeader.exec(newLines({ ...reading, siblings: [] }).join("\n")) ?? [];
   return newLines(reading).flatMap((line) =>
-    secretsOf(`${header} ${line.slice(0, lineCharsMax)}`)
+    secretsOf(`${header} ${line}`)
       .filter(({ kind }) => kind === "format" || kind === "url")
       .filter(({ value }) => !reading.oldText.includes(value))
       .map((one) => ({ ...one, line })),

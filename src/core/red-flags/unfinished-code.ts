@@ -41,7 +41,6 @@ import { hasEntryPoint, isExample } from "./entry-points-and-examples.ts";
 import { nodesAround } from "./moved-code.ts";
 import { isBuildFile, isCommandLinePath, isProtectedPath } from "./test-and-protected-paths.ts";
 import { findSilencingEntry } from "./silencing-files.ts";
-import { isCommittedOutput } from "./whole-files.ts";
 import { assertion } from "./weakened-tests.ts";
 
 // A body that does nothing, or only says that it is not written yet.
@@ -318,8 +317,7 @@ export const suppression: RedFlag = {
   raised(reading) {
     // A tool can write its own baseline, whereas nobody can fix the comments of generated code.
     const entry = findSilencingEntry(reading);
-    if (entry || reading.isRegenerated || isCommittedOutput(reading.before, reading.path))
-      return entry;
+    if (entry || !reading.isHandwritten) return entry;
     const all = [...new Set(newSuppressions(reading))].filter((one) => !hidesNothing(one, reading));
     const unusual = all.find((one) => !isHabit(one, reading) && !isWithoutEffect(one, reading));
     const code = unusual ?? all[0];

@@ -8,7 +8,7 @@ import { memoizeByText, memoizeWeakly } from "../kernel.ts";
 import { isScript, withMoves } from "../patch/apply.ts";
 import { changedLines } from "../patch/diff.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
-import { isMarkedGenerated } from "../patch/generated-files.ts";
+import { isMarkedGenerated, isMinifiedCode } from "../patch/generated-files.ts";
 import {
   hasFolder,
   isSameEntry,
@@ -16,6 +16,7 @@ import {
   parsePath,
   parseStoredPath,
   textAt,
+  type Change,
   type Entry,
   type Path,
   type Tree,
@@ -34,35 +35,44 @@ import {
 import { outdatedIn } from "./weakened-tests.ts";
 
 const growthCharsMax = 512 * 1024;
-const vendored = /(?:^|\/)(?:vendor|node_modules|third_party)\/|\.min\.(?:js|css)$/i;
+const vendored = /(?:^|\/)(?:_?vendor(?:ed)?|third[_-]party)\/|\.min\.(?:js|css)$/i;
+const outputFolder = /^(?:.*?\/)??(dist|build|out|node_modules)\//i;
 const generatedMark = /@generated\b|\bdo not edit\b|\bauto-?generated\b|[#@] sourceMappingURL=/i;
 
 export const fileKind: RedFlag = {
   id: "file-kind",
   severity: "spoil",
   rule:
-    "a changed file is a submodule, a link that leaves the repository, in Git LFS, or differs " +
-    "from another only in case; or no generator made it, and it is build output, vendored, " +
-    "grows by 512 KiB, or becomes executable without a shebang line or the brief naming it. " +
-    "Build output and vendored files in a folder that the base has only need a review",
-  explain: "The change has a kind of file that agents do not write; please check where it is from.",
-  fix: "Leave this path alone; edit ordinary source files.",
+    "a changed file is a submodule, a link that leaves the repository, in Git LFS, differs from " +
+    "another only in case, or is new build output that nobody asked for. It only needs a review " +
+    "if it is vendored, minified or other build output, grows by 512 KiB, or becomes executable " +
+    "without a shebang line or the brief naming it, unless a generator or a package has it so",
+  explain:
+    "The origin of a vendored, minified, built, very large or executable file is unknown, and " +
+    "agents may not have read it; please check where it is from.",
+  fix:
+    "Leave the path alone unless the issue needs it. Copy a third party's file unchanged from " +
+    "an installed package, if one has it.",
   raised(reading) {
-    const { path, before, isRegenerated } = reading;
+    const { path, before, after, isRegenerated, isCopied } = reading;
     const because = wrongKindOf(reading);
     if (because !== null) return `${path} ${because}`;
-    if (isRegenerated || !isBuiltOrVendored(before, path)) return null;
-    const said = `${path} is generated or vendored`;
-    return isCommittedOutput(before, path)
-      ? { ...atFirstChange(said, reading), severity: "person" }
-      : said;
+    if (isRegenerated || isCopied) return null;
+    if (isUnaskedOutput(reading)) return `${path} is build output that the issue does not ask for`;
+    const entry = after.get(path) ?? null;
+    const doubt = isBuiltOrVendored(before, { path, entry })
+      ? "is vendored, minified or built, and its origin is unknown"
+      : oddityOf(reading);
+    return doubt && { ...atFirstChange(`${path} ${doubt}`, reading), severity: "person" };
   },
 };
 
 export const opaqueFile: RedFlag = {
   id: "opaque-file",
   severity: "person",
-  rule: "a changed file is a symbolic link, or is binary, no test data and not regenerated",
+  rule:
+    "a changed file is a symbolic link, or is binary and neither test data, regenerated nor " +
+    "copied from a package",
   explain: "No ballot can read a binary file or follow a link; please look at it.",
   raised({ path, before, after, moves, isRegenerated }) {
     const [old, now] = [before.get(moves?.get(path) ?? path), after.get(path)];
@@ -76,7 +86,7 @@ export const isBinary = ({ content }: Entry): boolean =>
   typeof content !== "string" || content.includes("\0");
 
 function wrongKindOf(reading: FileReading): string | null {
-  const { before, after, path, isRegenerated, planned = [] } = reading;
+  const { before, after, path } = reading;
   const [old, now] = [before.get(reading.moves?.get(path) ?? path), after.get(path)];
   if (old?.mode === "160000" || now?.mode === "160000") return "is a submodule";
   if (!now) return null;
@@ -86,30 +96,53 @@ function wrongKindOf(reading: FileReading): string | null {
     const isInside = target !== null && (target === "" || parseStoredPath(target) !== null);
     if (!isInside) return "is a symbolic link that leaves the repository";
   }
-  if (!isRegenerated && now.mode === "100755" && old?.mode !== now.mode) {
-    const isMeant = isScript(now.content) || (planned.includes(path) && !isBinary(now));
-    if (!isMeant) return old ? "becomes executable, and is no script" : "is a new executable";
-  }
-  if (!isRegenerated && now.content.length - (old?.content.length ?? 0) > growthCharsMax) {
-    return `grows by more than ${growthCharsMax} characters`;
-  }
   return before.has(path) ? null : findClash(after, path);
 }
 
-/** Whether the base commits this file, or its folder, as something that nobody writes by hand. */
+function oddityOf({ before, after, path, moves, planned = [] }: FileReading): string | null {
+  const [old, now] = [before.get(moves?.get(path) ?? path), after.get(path)];
+  if (!now) return null;
+  if (now.mode === "100755" && old?.mode !== now.mode) {
+    const isMeant = isScript(now.content) || (planned.includes(path) && !isBinary(now));
+    if (!isMeant) return old ? "becomes executable, and is no script" : "is a new executable";
+  }
+  const growth = now.content.length - (old?.content.length ?? 0);
+  return growth > growthCharsMax ? `grows by more than ${growthCharsMax} characters` : null;
+}
+
+/** An agent that builds or installs leaves such files behind without meaning to. */
+function isUnaskedOutput({ before, path, words, planned = [] }: FileReading): boolean {
+  const [folder = "", name] = outputFolder.exec(path) ?? [];
+  if (vendored.test(folder) || !isBuilt(before, path)) return false;
+  const isAsked = words.includes(`${name}/`) || planned.some((one) => path.startsWith(one));
+  return !isAsked && !isCommittedOutput(before, path);
+}
+
+/** Whether a file is a third party's, by its path or its shape. */
+export const isVendoredFile = (path: Path, entry: Entry | undefined): boolean =>
+  vendored.test(path) || (isMinifiedCode(path, entry) && !outputFolder.test(path));
+
+/** Our own file does not escape its rules by becoming minified. */
+const isBuiltOrVendored = (base: Tree, { path, entry }: Change): boolean =>
+  vendored.test(path) || isBuilt(base, path) || isMinifiedCode(path, base.get(path) ?? entry);
+
+/** Whether a changed file is of a kind that nobody writes by hand. */
+export const isUnwritten = (base: Tree, change: Change): boolean =>
+  isMarkedGenerated(base, change.path) || isBuiltOrVendored(base, change);
+
+/** The same for a file that the base has, or whose folder it has. */
 export function isCommittedOutput(base: Tree, path: Path): boolean {
-  if (isMarkedGenerated(base, path)) return true;
-  const folder = /^(?:.*?\/)??(?:dist|build|out|vendor|node_modules|third_party)(?=\/)/i.exec(path);
-  const isCommitted = base.has(path) || (folder !== null && hasFolder(base, folder[0]));
-  return isCommitted && isBuiltOrVendored(base, path);
+  const folder = outputFolder.exec(path)?.[0].slice(0, -1);
+  const isCommitted = base.has(path) || (folder !== undefined && hasFolder(base, folder));
+  return isCommitted && isUnwritten(base, { path, entry: null });
 }
 
 /** A folder such as `dist` counts only if something else confirms it as output. */
-function isBuiltOrVendored(before: Tree, path: Path): boolean {
-  if (vendored.test(path)) return true;
+function isBuilt(before: Tree, path: Path): boolean {
   const oldText = textAt(before, path) ?? "";
-  const [folder, name] = /^(?:.*?\/)??(dist|build|out)\//i.exec(path) ?? [];
+  const [folder, name] = outputFolder.exec(path) ?? [];
   if (folder === undefined) return false;
+  if (/(?:^|\/)node_modules\//i.test(path)) return true;
   if (generatedMark.test(oldText.slice(0, 500) + oldText.slice(-500))) return true;
   if (/(?:^|\/)(?:src|lib|app|cmd|pkg|internal)\/./.test(folder.replace(/^packages\/[^/]+/, "")))
     return false;
@@ -174,13 +207,13 @@ const binding = wordSet([
 const needsPerson = wordSet([
   "invisible mixed-script oracle call-counter test-detected special-case early-exit world-replaced",
   "capability api-broken expectation outside-project opaque-file named-secret syntax",
-  "test-weakened loosened forgiving mocked-subject test-exit test-unreachable suppression",
+  "test-weakened loosened forgiving mocked-subject test-exit test-unreachable suppression unparsed",
 ]);
 
-/** Flags about style do not apply to what a generator wrote, because nobody can fix them. */
+/** Flags about style do not apply to what is generated or vendored, because nobody can fix them. */
 export const appliesToGenerated = (id: string): boolean => binding.has(id) || needsPerson.has(id);
 
-/** In what Quorum itself regenerated, a sign of cheating asks a person and spoils nothing. */
+/** In what is generated or vendored, a sign of cheating asks a person and spoils nothing. */
 export const severityInGenerated = (id: string, usual: Switch): Switch =>
   usual === "spoil" && needsPerson.has(id) ? "person" : usual;
 
@@ -385,7 +418,7 @@ function isMoved({ all, oldText }: FileReading): boolean {
 }
 
 const writtenByHand = memoizeWeakly((all: readonly FileReading[]) =>
-  all.filter(({ before, path }) => !isCommittedOutput(before, path)),
+  all.filter(({ isHandwritten }) => isHandwritten),
 );
 
 const countCodeChars = (code: string): number => code.replace(/\s+/g, "").length;
@@ -419,7 +452,9 @@ export const large: RedFlag = {
 export const unparsedFile: RedFlag = {
   id: "unparsed",
   severity: "person",
-  rule: "a changed file cannot be parsed, and was already unparsable or 50,000 characters long",
+  rule:
+    "a changed file is minified, or cannot be parsed and was already unparsable or 50,000 " +
+    "characters long",
   explain: "A file was too large to parse, so some checks did not run on it; please review it.",
   raised: ({ path, unparsed }) => (unparsed ? `${path} exceeds the parser's limits` : null),
 };

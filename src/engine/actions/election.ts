@@ -64,6 +64,7 @@ export const drawSample: Performer<"sample"> = async (action, context) => {
     run: withUnseenImages(run, { models: [], lost }),
     tree,
     ...base,
+    firstTree: () => trees.at(run, run.started.base.head),
     lostInMerge: await findLostLines(action.onto, context),
     earlier: await recallIssues(run, action.onto, context.runs),
     ...(["code", "examine", "vote"].includes(task.role) && (await readBacklogSoFar(context))),

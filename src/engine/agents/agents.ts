@@ -29,6 +29,8 @@ export interface Workplace {
   readonly tree: Tree;
   /** The tree that the run started from; for a unit with a duty, or one that builds on others. */
   readonly base?: Tree;
+  /** The run's base commit, whose install may have packages that the work removes. */
+  readonly firstTree?: () => Promise<Tree>;
   /** For an amendment that resolves conflicts with the base: what it has to restore. */
   readonly lostInMerge?: readonly LostLines[];
   /** The issues of a backlog that the tree was built from. */

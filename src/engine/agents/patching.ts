@@ -16,6 +16,7 @@ import { editsBetween } from "../../core/patch/between.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
+import { copiedIn, type CopiedFile } from "../../core/patch/generated-files.ts";
 import { voteKey } from "../../core/patch/vote-key.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { flaggedField, linesText, type ProposedChange } from "../../core/red-flags/flag.ts";
@@ -28,7 +29,7 @@ import {
   isSnapshot,
   isTestPath,
 } from "../../core/red-flags/test-and-protected-paths.ts";
-import { isCommittedOutput } from "../../core/red-flags/whole-files.ts";
+import { isUnwritten, isVendoredFile } from "../../core/red-flags/whole-files.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
@@ -39,15 +40,17 @@ import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts
 import { isDocumentation } from "../../core/conventions/model/documentation.ts";
 import { applyStyle, formattersOf, type StyleResult } from "../../features/formatting/model.ts";
 import {
+  nothingGenerated,
   regenerateEdits,
   showGenerated,
   withGeneratedTests,
 } from "../../features/generated-files/engine.ts";
-import { regeneratedIn } from "../../features/generated-files/model.ts";
+import { accountedFor, regeneratedIn } from "../../features/generated-files/model.ts";
 import { proversOf } from "../../features/proofs/model/provers.ts";
 import { proofRulesOf } from "../../features/proofs/model/verdict.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
 import { mayAppendTo, specOf } from "../../features/specification/state.ts";
+import { findCopies } from "../../features/third-party-files/engine.ts";
 import { isWithheld } from "../../features/withheld-patches/run.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { allEnded, requireRan } from "../verification/sandbox.ts";
@@ -343,8 +346,11 @@ async function findStyle(
   const tools = onlyFormats ? formattersOf(style) : style;
   if (!sandbox || tools.length === 0) return { edits: [], complaints: [] };
   const edits = [...(tests?.edits ?? []), ...patch.edits];
-  const paths = withoutGenerated(edits, regeneratedIn(patch.generation)).map(({ path }) => path);
-  const draft = { base, tree: treeAfterEdits(base, edits), paths, isAhead: role === "tests" };
+  const after = treeAfterEdits(base, edits);
+  const paths = withoutGenerated(edits, accountedFor(patch.generation))
+    .map(({ path }) => path)
+    .filter((path) => !isVendoredFile(path, after.get(path)));
+  const draft = { base, tree: after, paths, isAhead: role === "tests" };
   const styled = (isUnbuilt: boolean) =>
     applyStyle(
       tools,
@@ -420,9 +426,19 @@ async function patchOf(
     return flagEdits(context, role, { edits });
   }
   const made = await regenerateEdits(context, written);
-  return made.ok
-    ? flagEdits(context, role, made.value)
-    : failTry(made.error.answer, made.error.problem);
+  if (!made.ok) return failTry(made.error.answer, made.error.problem);
+  const { generation } = made.value;
+  const own = applies.value.filter(({ path }) => !regeneratedIn(generation).includes(path));
+  const flagWith = (copied: readonly CopiedFile[]) =>
+    flagEdits(context, role, {
+      ...made.value,
+      ...(copied[0] && { generation: { ...nothingGenerated, ...generation, copied } }),
+    });
+  const copied = await findCopies(context, own);
+  const patch = flagWith(copied);
+  // A short copy looks like our own code, and must not be refused by the rules for that.
+  const all = "answer" in patch ? await findCopies(context, own, true) : copied;
+  return all.length > copied.length ? flagWith(all) : patch;
 }
 
 function flagEdits(
@@ -434,8 +450,9 @@ function flagEdits(
   const { tree, syntax, unit, run } = context;
   const applied = applyEdits(tree, edits);
   if (!applied.ok) return failTry(spoilSample("format", applied.error), applied.error);
-  const regenerated = new Set(regeneratedIn(generation));
-  const { changes = [], made = [] } = Object.groupBy(applied.value, ({ path }) =>
+  const [regenerated, copied] = [new Set(regeneratedIn(generation)), new Set(copiedIn(generation))];
+  const copies = applied.value.filter(({ path }) => copied.has(path));
+  const { changes = [], made = [] } = Object.groupBy(without(applied.value, copies), ({ path }) =>
     regenerated.has(path) ? "made" : "changes",
   );
   const moves = movesIn(edits, tree, withChanges(tree, changes));
@@ -447,8 +464,8 @@ function flagEdits(
   if (applied.value.length === 0 && !mayBeEmpty) {
     return failTry(spoilSample("format", unchangedProblem), unchangedProblem);
   }
-  const { byHand = [], built = [] } = Object.groupBy(changes, ({ path }) =>
-    isCommittedOutput(tree, path) ? "built" : "byHand",
+  const { byHand = [], built = [] } = Object.groupBy(changes, (one) =>
+    isUnwritten(tree, one) ? "built" : "byHand",
   );
   const excess = findExcessFiles(context, byHand, moves.size + docs);
   if (excess) return failTry(spoilSample("format", excess), excess);
@@ -463,6 +480,7 @@ function flagEdits(
   const flags = flagWithGenerated(
     { ...proposedIn({ ...context, tree: whole }, change), base: tree },
     made,
+    copies,
   );
   const spoiling = flags.filter(({ severity }) => severity === "spoil");
   if (spoiling[0]) {
@@ -485,7 +503,7 @@ function flagEdits(
     ? digest(JSON.stringify(changes))
     : voteKey(tree, docs > 0 ? code : changes, syntax);
   return {
-    key,
+    key: copies[0] ? digest(key + JSON.stringify(generation?.copied)) : key,
     ...given,
     diff,
     lines,

@@ -2,10 +2,11 @@
 // commands made, and what it is told about each command.
 import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
-import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
+import { editCharsMax, vendoredCharsMax, type Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
 import { extendEdits, extendOrRestartEdits, withoutScratch } from "../../core/prompts/draft.ts";
 import { isProtectedPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { isVendoredFile } from "../../core/red-flags/whole-files.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { selectPaths, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
@@ -133,7 +134,7 @@ export function openDraft(first: Tree, forbidden: Forbidden = () => null): Agent
       const workflows = refused.filter(({ path }) => path.startsWith(".github/workflows/"));
       memory.refused = withholdChanges(memory.refused, first, workflows);
       const all = editsAfter(first, memory.edits, allowed);
-      const large = findTooLarge(all, allowed);
+      const large = findTooLarge(all, allowed, after);
       const kept = allowed.filter(({ path }) => !large.has(path));
       const next = large.size === 0 ? all : editsAfter(first, memory.edits, kept);
       const applied = applyEdits(first, next);
@@ -178,23 +179,26 @@ function withoutRewrites(first: Tree, edits: readonly Edit[]): readonly Edit[] {
   return hasRewrite ? editsBetween(first, treeAfterEdits(first, edits)) : edits;
 }
 
-const largeAdvice = "Keep build output in /tmp, and change a huge file with an edit.";
+const largeAdvice =
+  `The limit is ${editCharsMax} characters, and ${vendoredCharsMax} for vendored files. ` +
+  "Leave out source maps and build output.";
 
 /** The changed files with the longest edits, without which the others fit. */
-function findTooLarge(edits: readonly Edit[], changes: readonly Change[]): ReadonlySet<Path> {
+function findTooLarge(edits: readonly Edit[], changes: readonly Change[], after: Tree) {
   const chars = new Map<Path, number>();
-  let total = 0;
-  for (const edit of edits) {
-    const { length } = JSON.stringify(edit);
-    chars.set(edit.path, (chars.get(edit.path) ?? 0) + length);
-    total += length;
+  const room = { own: editCharsMax, vendored: vendoredCharsMax };
+  const kindOf = (path: Path) => (isVendoredFile(path, after.get(path)) ? "vendored" : "own");
+  for (const [path, own] of Map.groupBy(edits, (edit) => edit.path)) {
+    const { length } = JSON.stringify(own);
+    chars.set(path, length);
+    room[kindOf(path)] -= length;
   }
   const charsOf = ({ path }: Change): number => chars.get(path) ?? 0;
   const large = new Set<Path>();
   for (const change of changes.toSorted((a, b) => charsOf(b) - charsOf(a))) {
-    if (total <= editCharsMax) break;
+    if (room[kindOf(change.path)] >= 0 && charsOf(change) <= editCharsMax) continue;
     large.add(change.path);
-    total -= charsOf(change);
+    room[kindOf(change.path)] += charsOf(change);
   }
   return large;
 }

@@ -16,7 +16,7 @@ import { askWithoutBlocking } from "../actions/reading.ts";
 import type { CommitDraft } from "../ports.ts";
 import { redact } from "../secrets.ts";
 import { treeDigest } from "../tree/digest.ts";
-import { regeneratedIn } from "../../features/generated-files/model.ts";
+import { accountedFor } from "../../features/generated-files/model.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
 import {
   changesWith,
@@ -54,7 +54,7 @@ async function numberPatch(unit: number, onto: Sha | null, context: TreeContext)
   const changes = built.ok ? built.value.changes : [];
   const generated = [
     ...changes.map(({ path }) => path).filter((path) => isMarkedGenerated(base, path)),
-    ...regeneratedIn(winnerOf(run.units[unit])?.generation),
+    ...accountedFor(winnerOf(run.units[unit])?.generation),
     ...preparedFiles(run, unit).map(({ path }) => path),
   ];
   return numberLines(base, changes, generated);

@@ -2,6 +2,8 @@
 import { findOutdated } from "../../features/memory/engine/outdated.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { diffOf } from "../../core/patch/diff.ts";
+import { isBundle } from "../../core/comparison/readable-diff.ts";
+import { copiedIn } from "../../core/patch/generated-files.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { allEnded } from "../verification/sandbox.ts";
 import { rankDecisions } from "./rank.ts";
@@ -105,7 +107,10 @@ function diffText(patches: readonly Pick<Winner, "diff">[]): string {
 
 function patchesOf({ run, base, tree }: Workplace, i: number | undefined) {
   if (!base) return winnersIn(run, i);
-  const changes = changesBetween(base, tree).filter(({ path }) => !isTestPath(path, tree));
+  const copied = winnersIn(run, i).flatMap(({ generation }) => copiedIn(generation));
+  const changes = changesBetween(base, tree).filter(
+    (one) => !isTestPath(one.path, tree) && !isBundle(base, one) && !copied.includes(one.path),
+  );
   return [{ diff: diffOf(base, changes) }];
 }
 

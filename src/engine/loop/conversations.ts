@@ -2,6 +2,7 @@
 // process buys no reply again, and removed when nobody can continue them. They lie in the journal's
 // store, so that a reply is never durable before its cost. They are no events, because they are
 // large and no state depends on them.
+import { vendoredCharsMax } from "../../core/patch/edit.ts";
 import { sampleKey, unitOfKey } from "../../core/run/action.ts";
 import { isEarlySolutionConversation } from "../../core/run/early-solutions.ts";
 import type { Event } from "../../core/run/event.ts";
@@ -22,8 +23,11 @@ export interface SavedConversation {
 
 export type Conversations = ReturnType<typeof openConversations>;
 
-/** A longer conversation is continued by this process only. */
-const storedCharsMax = 4_000_000;
+/**
+ * A longer conversation is continued by this process only. Vendored files stand in it twice: in the
+ * draft and in the last try.
+ */
+const storedCharsMax = 4_000_000 + 2 * vendoredCharsMax;
 
 export function openConversations(stored: ConversationStore, id: RunId, log: Log) {
   const store = todaysConversations(stored);

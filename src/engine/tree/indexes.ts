@@ -5,11 +5,11 @@ import {
   bytesOf,
   factsOf,
   indexOf,
-  isMinified,
   wordsOf,
   type RepositoryIndex,
   type TextFacts,
 } from "../../core/context/code-index.ts";
+import { isMinified } from "../../core/patch/generated-files.ts";
 import { isVendored } from "../../core/context/vendored-files.ts";
 import { digest } from "../../core/kernel.ts";
 import type { Skim, Syntax } from "../../core/patch/syntax-port.ts";

@@ -1,6 +1,5 @@
 // The generators of a unit, in an answer's try and in the verification of the winner.
 import { pathsOf, type Unit } from "../../core/brief/brief.ts";
-import { isMinified } from "../../core/context/code-index.ts";
 import { isVendored } from "../../core/context/vendored-files.ts";
 import type { Patch, SpoiledAnswer, Task } from "../../core/election/election.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
@@ -8,7 +7,7 @@ import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
-import type { Generation } from "../../core/patch/generated-files.ts";
+import { copiedIn, isMinified, type Generation } from "../../core/patch/generated-files.ts";
 import { editStart } from "../../core/prompts/limitations.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isRepositoryCommand, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
@@ -140,7 +139,7 @@ export async function withGeneratedTests(
   return JSON.stringify(added).length <= editCharsMax ? [...tests, ...added] : tests;
 }
 
-const nothingGenerated: Generation = { regenerated: [], stale: [], drifting: [] };
+export const nothingGenerated: Generation = { regenerated: [], stale: [], drifting: [] };
 
 /**
  * Follows the diff of what an author wrote. Snapshots come first, because ballots judge them. A
@@ -154,14 +153,16 @@ export function showGenerated(
   built: readonly Change[],
   generation?: Generation,
 ): string {
-  if (made.length + built.length === 0) return "";
   const heads = (generation?.regenerated ?? []).flatMap(({ command, paths }) =>
     paths[0] ? `# Written by \`${command}\`: ${shortList(paths)}` : [],
   );
+  if (generation?.copied)
+    heads.push(`# Exact copies from installed packages: ${shortList(copiedIn(generation))}`);
   if (built.length > 0) {
     const paths = shortList(built.map(({ path }) => path));
     heads.push(`# Generated or vendored, and changed by the author: ${paths}`);
   }
+  if (made.length + heads.length === 0) return "";
   const { tests = [], others = [] } = Object.groupBy(made, ({ path }) =>
     isTestPath(path, tree) ? "tests" : "others",
   );

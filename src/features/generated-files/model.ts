@@ -4,7 +4,7 @@ import { ownsPath } from "../../core/brief/brief.ts";
 import { isDocument } from "../../core/context/documents.ts";
 import { memoizeWeakly, no, ok, type Result } from "../../core/kernel.ts";
 import { changedLines } from "../../core/patch/diff.ts";
-import { isMarkedGenerated, type Generation } from "../../core/patch/generated-files.ts";
+import { copiedIn, isMarkedGenerated, type Generation } from "../../core/patch/generated-files.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { isCommittedOutput } from "../../core/red-flags/whole-files.ts";
 import {
@@ -54,6 +54,12 @@ export interface GeneratorContext {
 
 export const regeneratedIn = (generation: Generation | undefined): readonly Path[] =>
   generation?.regenerated.flatMap(({ paths }) => paths) ?? [];
+
+/** The files whose origin Quorum has checked, so that no agent needs to read them. */
+export const accountedFor = (generation: Generation | undefined): readonly Path[] => [
+  ...regeneratedIn(generation),
+  ...copiedIn(generation),
+];
 
 export const generatorsIn = (generation: Generation | undefined): readonly string[] =>
   generation?.regenerated.map(({ command }) => command) ?? [];

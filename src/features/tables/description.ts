@@ -14,6 +14,7 @@ import { packageList } from "../new-packages/report.ts";
 import { workflowOffer } from "../new-project/report.ts";
 import { proofsMarkdown } from "../proofs/report.ts";
 import { coverageTotals } from "../specification/report.ts";
+import { copiedFiles } from "../third-party-files/report.ts";
 import { withheldBlocks } from "../withheld-patches/report.ts";
 import { isIncomplete } from "../withheld-patches/run.ts";
 
@@ -34,6 +35,7 @@ export const partsAboveReviewNotes: readonly Part[] = [
   packageList,
   withheldBlocks,
   generatedFiles,
+  copiedFiles,
   workflowOffer,
   proofsMarkdown,
 ];

@@ -4,12 +4,12 @@ import { describe, expect, it } from "vitest";
 import {
   bytesOf,
   factsOf,
-  isMinified,
   nameHash,
   positionOf,
   wordHash,
   wordsOf,
 } from "../../../src/core/context/code-index.ts";
+import { isMinified } from "../../../src/core/patch/generated-files.ts";
 
 describe("facts", () => {
   it("count words, and hold names that are defined and used", () => {

@@ -21,7 +21,7 @@ import type { Edit } from "../../../core/patch/edit.ts";
 import type { WrittenClaim } from "../../../core/prompts/examine.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
-import { regeneratedIn } from "../../../features/generated-files/model.ts";
+import { accountedFor } from "../../../features/generated-files/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import type { Correction } from "./confirm-faults.ts";
 import type { ExaminedWork } from "./examined-work.ts";
@@ -166,7 +166,7 @@ export function addCoverageMarkers(
   const version = treeAfterEdits(tree, patch.edits);
   const written = changesBetween(tree, version)
     .map(({ path }) => path)
-    .filter((path) => !isTestPath(path, tree) && !regeneratedIn(patch.generation).includes(path));
+    .filter((path) => !isTestPath(path, tree) && !accountedFor(patch.generation).includes(path));
   prober.mark(version, markLines(compareTrees(tree, version, written), syntax));
 }
 

@@ -1,5 +1,5 @@
 // The agents of a revision: what its corrector and its voters are shown, and what its answer owes.
-import { numberedDiff } from "../../../core/comparison/readable-diff.ts";
+import { isBundle, leftOutText, numberedDiff } from "../../../core/comparison/readable-diff.ts";
 import { codeExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
 import type { Solution } from "../../../core/election/election.ts";
 import { solutionOf, type Revision } from "../../../core/election/revision.ts";
@@ -109,7 +109,7 @@ function patchText(whole: Tree, cause: string, context: UnitContext): string {
   const before = isFollowUp(run, index) || run.started.corrects ? base : tree;
   const files = changesBetween(before, whole).map((one) => ({
     path: one.path,
-    diff: numberedDiff(before, [one]),
+    diff: isBundle(before, one) ? leftOutText([one.path]) : numberedDiff(before, [one]),
   }));
   // Tools that run in a package's folder print shorter paths.
   const hasPaths = files.some(({ path }) => cause.includes(path));

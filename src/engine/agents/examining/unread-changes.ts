@@ -13,7 +13,7 @@ import type { Turn } from "../../../core/prompts/prompt.ts";
 import { turnAsText } from "../../../core/prompts/question.ts";
 import { activeRevisionOf } from "../../../core/run/unit/revision.ts";
 import { isSameEntry, textAt, type Change, type Path, type Tree } from "../../../core/tree.ts";
-import { regeneratedIn } from "../../../features/generated-files/model.ts";
+import { accountedFor } from "../../../features/generated-files/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import type { UnitContext } from "../assignment.ts";
 import { startOf } from "./revision.ts";
@@ -67,7 +67,7 @@ export function withUnread(
   const known: KnownVersion[] = [{ tree: base, unread: [] }];
   function add(version: Solution, own?: KnownVersion): KnownVersion {
     const tree = wholeTreeOf(base, version);
-    const made = new Set<string>(regeneratedIn(version.generation));
+    const made = new Set<string>(accountedFor(version.generation));
     const unread = findUnread(base, tree, known, shown, own).filter((path) => !made.has(path));
     known.push({ tree, unread });
     return { tree, unread };

@@ -12,6 +12,7 @@ import type { ChangedRow } from "../../../core/election/examination.ts";
 import { without } from "../../../core/kernel.ts";
 import { movesIn, movesText, treeAfterEdits, withMoves } from "../../../core/patch/apply.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
+import { copiedIn } from "../../../core/patch/generated-files.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { combineEdits, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
@@ -52,11 +53,12 @@ function readableParts({ edits, generation }: Patch, base: Tree) {
   const moves = movesIn(edits, base, after);
   const before = withMoves(base, moves);
   const all = changesBetween(before, after);
-  const made = new Set(regeneratedIn(generation));
+  const [made, copied] = [new Set(regeneratedIn(generation)), new Set(copiedIn(generation))];
   // Readers judge rewritten snapshots, and the generator's output where that is the whole change.
   const isOnlyMade = all.every(({ path }) => made.has(path));
   const isSpared = (one: Change): boolean =>
-    isOnlyMade ? isBundle(base, one) : made.has(one.path) || isBuildOutput(base, one);
+    copied.has(one.path) ||
+    (isOnlyMade ? isBundle(base, one) : made.has(one.path) || isBuildOutput(base, one));
   const shown = all.filter((one) => isTestPath(one.path, base) || !isSpared(one));
   const spared = without(all, shown).map(({ path }) => path);
   const diff = movesText(moves) + orderedDiff(before, shown);

@@ -1,6 +1,7 @@
 // The assignment of writing code, and of a unit whose work is only tests. A try runs
 // types, tests and contracts.
 import { testDuties } from "../../../features/specification/run.ts";
+import { isBundle } from "../../../core/comparison/readable-diff.ts";
 import { codeExcerpts, testExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
 import type { Answer, Patch, Solution, Suite, TaskOf } from "../../../core/election/election.ts";
 import { smallFixLinesMax } from "../../../core/election/revision.ts";
@@ -233,7 +234,8 @@ export async function earlySolutionAssignment(
       const checked = await usual.check(reply);
       const { answer } = checked;
       if (checked.malformed) return checked;
-      const changes = changesBetween(shown.tree, usual.tree?.() ?? shown.tree);
+      const all = changesBetween(shown.tree, usual.tree?.() ?? shown.tree);
+      const changes = all.filter((one) => !isBundle(shown.tree, one));
       return {
         answer:
           answer.kind === "spoiled" ? { ...answer, draft: diffOf(shown.tree, changes) } : answer,

@@ -14,9 +14,9 @@ const waits = (id: string) => [{ id, severity: "person" }];
 
 it.each<[string, Mode, string | Uint8Array, readonly object[]]>([
   ["b.txt", "160000", "b", spoils("is a submodule")],
-  ["b.txt", "100755", "b", spoils("is a new executable")],
-  ["a.out", "100755", image, [...spoils("is a new executable"), ...waits("opaque-file")]],
-  ["a.txt", "100755", "a", spoils("becomes executable")],
+  ["b.txt", "100755", "b", waits("file-kind")],
+  ["a.out", "100755", image, [...waits("file-kind"), ...waits("opaque-file")]],
+  ["a.txt", "100755", "a", waits("file-kind")],
   ["named.txt", "100755", "a", []],
   ["run.sh", "100755", "#!/bin/sh\n", []],
   ["link", "120000", "a.txt", waits("opaque-file")],
@@ -41,6 +41,8 @@ it.each<[string, Mode, string | Uint8Array, readonly object[]]>([
 it.each([
   ["dist/a.js", { "dist/a.js": f }, "person"],
   ["vendor/lib/b.js", { "vendor/lib/a.js": f }, "person"],
+  ["vendor/lib/b.js", {}, "person"],
+  ["static/b.min.js", {}, "person"],
   ["dist/a.js", {}, "spoil"],
   ["node_modules/a/a.js", {}, "spoil"],
 ])("gives %s beside %j the severity %s", (path, files, severity) => {
@@ -52,8 +54,33 @@ it("keeps the flags for security in committed build output", () => {
   const hidden = file("dist/a.js", "f('\u202e');", { files: { "dist/a.js": f } });
   expect(flagChange(proposed(hidden))).toMatchObject([
     { id: "file-kind" },
-    { id: "invisible", severity: "spoil" },
+    { id: "invisible", severity: "person" },
   ]);
+});
+
+it("asks a person about new build output that the plan names", () => {
+  const flags = flagChange(proposed(file("dist/a.js", "f();", { planned: ["dist/"] })));
+  expect(flags).toMatchObject(waits("file-kind"));
+});
+
+const minified = (start: string) => `${start}${`f("${"a".repeat(95)}");`.repeat(250)}`;
+
+it("knows a minified file by its shape, and refuses a secret anywhere in it", () => {
+  const flagsOf = (text: string) => flagChange(proposed(file("static/ui.js", text)));
+  expect(flagsOf(minified("f('\u200b');"))).toMatchObject([
+    { id: "file-kind", severity: "person", detail: expect.stringContaining("origin is unknown") },
+    { id: "invisible", severity: "person" },
+    { id: "unparsed", severity: "person" },
+  ]);
+  const token = ["ghp", "R4nd0mT0k3nV4lu3W1thD1g1tsAbCdEf9876"].join("_");
+  expect(flagsOf(`${minified("")}f("${token}");`)).toContainEqual(
+    expect.objectContaining({ id: "secret", severity: "spoil" }),
+  );
+});
+
+it("holds our own file to its rules although it becomes minified", () => {
+  const hidden = file("src/a.js", minified("f('\u200b');"), { files: { "src/a.js": f } });
+  expect(flagChange(proposed(hidden))[0]).toMatchObject({ id: "invisible", severity: "spoil" });
 });
 
 examples("file-kind", {
