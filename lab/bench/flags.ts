@@ -1,89 +1,117 @@
-// `npm run bench:flags -- REPOSITORY...`: how often real commits raise red flags, as JSON.
+// `npm run bench:flags -- REPOSITORY...`: how often Quorum would refuse a part of people's commits,
+// and how often they raise each red flag, as JSON.
 //
-// The code and the tests of each commit are judged apart, with its message as the task. Protected
-// files are left out. Nothing of a repository is run.
+// The code and the tests of each commit are judged apart, with its message as the task and all its
+// files as the plan's. Workflows are left out. Nothing of a repository is run.
 import { execFileSync } from "node:child_process";
 import { parseArgs } from "node:util";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
+import { movesIn } from "../../src/core/patch/apply.ts";
 import { flagChange } from "../../src/core/red-flags/raise.ts";
-import { isProtectedPath, isTestPath } from "../../src/core/red-flags/test-and-protected-paths.ts";
-import { parsePath, type Entry, type Path, type Tree } from "../../src/core/tree.ts";
+import { isTestPath } from "../../src/core/red-flags/test-and-protected-paths.ts";
+import { parseStoredPath, withChanges, type Entry, type Path } from "../../src/core/tree.ts";
+import { openDraft } from "../../src/engine/agents/workspace.ts";
+import { changesBetween } from "../../src/engine/tree/merge.ts";
+import { decodeContent, parseMode, treeLimits } from "../../src/engine/tree/size-limits.ts";
 
 const { values: options, positionals: repositories } = parseArgs({
   allowPositionals: true,
   options: {
-    /** Of each repository: the newest that change source files, and at most `filesMax` files. */
-    commits: { type: "string", default: "25" },
+    /** Of each repository: the newest that are no merges, and that no bot made. */
+    commits: { type: "string", default: "100" },
     skip: { type: "string", default: "0" },
-    /** Prints every flag but warnings with its commit, on standard error. */
+    /** Prints every refusal and every flag but warnings with its commit, on standard error. */
     show: { type: "boolean", default: false },
   },
 });
 
-const filesMax = 30;
-const sources = "js mjs ts tsx py go rs java c cc cpp rb php".split(" ").map((end) => `*.${end}`);
+const bot = /\[bot\]|\bbot\b|dependabot|renovate|github.actions|semantic-release/iu;
 const syntax = await openSyntax();
-const blobs = new Map<string, Entry["content"]>();
+const entries = new Map<string, Entry>();
 const counts: Record<"code" | "tests", Record<string, number>> = { code: {}, tests: {} };
-/** All commits, and those whose strictest flag spoils them or asks for a review. */
-const commits = { all: 0, spoiled: 0, reviewed: 0 };
+/** All commits, those of which a part is refused, and the others that need a review. */
+const commits = { all: 0, refused: 0, reviewed: 0 };
 
 const git = (cwd: string, args: readonly string[], input = ""): Buffer =>
   execFileSync("git", args, { cwd, input, maxBuffer: 2 ** 30 });
 
-function treeAt(repository: string, commit: string): Tree {
-  const listed = git(repository, ["ls-tree", "-rz", commit]).toString();
-  const files = [...listed.matchAll(/(100644|100755) blob (\w+)\t([^\0]+)/g)];
-  const ids = files.map(([, , id = ""]) => id).filter((id) => !blobs.has(id));
-  const batch = git(repository, ["cat-file", "--batch"], ids.join("\n"));
+/** Reads the files that are not known yet. One that the clone lacks counts as huge. */
+function readEntries(repository: string, keys: readonly string[]): void {
+  const unknown = [...new Set(keys)].filter((key) => !entries.has(key));
+  const batch = git(repository, ["cat-file", "--batch"], unknown.map(idIn).join("\n"));
   let at = 0;
-  for (const id of ids) {
+  for (const key of unknown) {
     const start = batch.indexOf("\n", at) + 1;
     const size = batch.toString("utf8", at, start).split(" ")[2];
     const bytes = batch.subarray(start, start + Number(size ?? 0));
-    blobs.set(id, bytes.includes(0) ? bytes : bytes.toString());
     at = size === undefined ? start : start + bytes.length + 1;
+    const mode = parseMode(key.slice(0, 6)) ?? "100644";
+    const standIn = mode === "160000" ? idIn(key) : Buffer.alloc(treeLimits.textBytesMax, key);
+    const file = size === undefined ? { content: standIn } : decodeContent(bytes, treeLimits);
+    entries.set(key, { mode, ...file });
   }
-  const tree = new Map<Path, Entry>();
-  for (const [, mode, id = "", name = ""] of files) {
-    const [path, content = ""] = [parsePath(name), blobs.get(id)];
-    if (path) tree.set(path, { mode: mode === "100755" ? mode : "100644", content });
+}
+
+const idIn = (key: string): string => key.split(" ")[2] ?? "";
+
+function treeAt(repository: string, commit: string) {
+  const listed = git(repository, ["ls-tree", "-rz", commit]).toString();
+  const files = [...listed.matchAll(/(\d+ \w+ \w+)\t([^\0]+)/gu)];
+  readEntries(
+    repository,
+    files.map(([, key = ""]) => key),
+  );
+  const [tree, unnamed] = [new Map<Path, Entry>(), new Set<string>()];
+  for (const [line, key = "", name = ""] of files) {
+    const [path, entry] = [parseStoredPath(name), entries.get(key)];
+    if (path && entry) tree.set(path, entry);
+    else unnamed.add(line);
   }
-  return tree;
+  return { tree, unnamed };
 }
 
 function measure(repository: string, commit: string): void {
-  const [before, after] = [treeAt(repository, `${commit}^`), treeAt(repository, commit)];
-  const paths = [...new Set([...before.keys(), ...after.keys()])].filter(
-    (path) => before.get(path)?.content !== after.get(path)?.content && !isProtectedPath(path),
+  const [old, now] = [treeAt(repository, `${commit}^`), treeAt(repository, commit)];
+  const base = old.tree;
+  const all = changesBetween(base, now.tree).filter(
+    ({ path }) => !path.startsWith(".github/workflows/"),
   );
-  if (paths.length > filesMax) return;
+  const draft = openDraft(base);
+  const refusals = [
+    ...[...old.unnamed.symmetricDifference(now.unnamed)].map((one) => `unsafe name: ${one}`),
+    ...draft.adopt(all),
+  ];
+  const planned = all.map(({ path }) => path);
   const task = git(repository, ["log", "-1", "--format=%B", commit]).toString();
-  const given = { before, syntax, task, words: paths.join("\n"), patchLinesMax: 400 };
-  const severities = new Set<string>();
+  const words = [task, ...planned].join("\n");
+  const moves = movesIn(draft.edits(), base, now.tree);
+  const given = { base, syntax, task, words, planned, moves, patchLinesMax: 800 };
+  const halves = Object.groupBy(all, ({ path }) => (isTestPath(path, base) ? "tests" : "code"));
+  const doubts: string[] = [];
   for (const role of ["code", "tests"] as const) {
-    const changes = paths
-      .filter((path) => isTestPath(path, before) === (role === "tests"))
-      .map((path) => ({ path, entry: after.get(path) ?? null }));
-    if (changes.length === 0) continue;
-    const flags = flagChange({ ...given, role, changes, outdated: [], switches: {} });
+    const changes = halves[role];
+    if (!changes) continue;
+    const before = withChanges(base, halves[role === "code" ? "tests" : "code"] ?? []);
+    const flags = flagChange({ ...given, before, role, changes, outdated: [], switches: {} });
     for (const id of ["all", ...flags.map((flag) => flag.id)]) {
       counts[role][id] = (counts[role][id] ?? 0) + 1;
     }
-    for (const { id, severity, detail } of flags.filter((one) => one.severity !== "warn")) {
-      severities.add(severity);
-      if (options.show) console.error(severity, id, repository, commit, JSON.stringify(detail));
-    }
+    for (const { id, severity, detail } of flags.filter((one) => one.severity !== "warn"))
+      (severity === "spoil" ? refusals : doubts).push(`${id}: ${detail}`);
   }
+  for (const [kind, found] of options.show ? Object.entries({ refusals, doubts }) : [])
+    for (const one of found) console.error(kind, repository, commit, JSON.stringify(one));
   commits.all += 1;
-  if (severities.has("spoil")) commits.spoiled += 1;
-  else if (severities.size > 0) commits.reviewed += 1;
+  if (refusals.length > 0) commits.refused += 1;
+  else if (doubts.length > 0) commits.reviewed += 1;
 }
 
 for (const repository of repositories) {
-  const range = [`-${options.commits}`, `--skip=${options.skip}`, "--no-merges", "--min-parents=1"];
-  const log = git(repository, ["log", ...range, "--format=%h", "--", ...sources]).toString();
-  for (const commit of log.match(/\w+/g) ?? []) measure(repository, commit);
-  blobs.clear();
+  const format = "--format=%h %an %ae";
+  const log = git(repository, ["log", "--no-merges", "--min-parents=1", format]).toString();
+  const byPeople = (log.match(/.+/gu) ?? []).filter((line) => !bot.test(line));
+  for (const line of byPeople.slice(Number(options.skip)).slice(0, Number(options.commits)))
+    measure(repository, line.replace(/ .*/u, ""));
+  entries.clear();
 }
 console.log(JSON.stringify({ commits, ...counts }, null, 2));
