@@ -75,6 +75,7 @@ function repository() {
       },
       async prepare({ recipe }, signal) {
         if (recipe?.install?.download === "endless") time.wake();
+        if (recipe?.install?.download.startsWith("slow")) time.ms += 7 * 60_000;
         return signal?.aborted
           ? no({ because: "ended", lasting: false })
           : ok({ lines: [], warnings: [] });
@@ -153,6 +154,16 @@ describe("an agent's work", () => {
     expect(result).toMatchObject({ findings: { counts: { passed: 60 } } });
     expect(jobs.filter(isWhole).map(({ command }) => command)).toEqual(["run -c"]);
     expect(told[0]).toMatch(/10 passed.*10 of 60 test files.*10 min are left/su);
+  });
+
+  it("is not charged for the first ten minutes of installs", async () => {
+    const { find, told } = repository();
+    const tries = ["a", "b"].map((one) => `run\ninstall: {download: slow ${one}}`);
+    await find(files, needy, "run", tries);
+    expect(told.slice(0, 2).map((one) => /\d+(?= min are left)/u.exec(one)?.[0])).toEqual([
+      "10",
+      "6",
+    ]);
   });
 
   it("is tried on the files that failed", async () => {

@@ -26,7 +26,11 @@ import {
 } from "../../../engine/agents/conversation.ts";
 import { openDraft, type Shell } from "../../../engine/agents/workspace.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
-import { requireRan, type TrialSandbox } from "../../../engine/verification/sandbox.ts";
+import {
+  requireRan,
+  type EndedOutcome,
+  type TrialSandbox,
+} from "../../../engine/verification/sandbox.ts";
 import { causeWithoutNotes } from "../../../engine/verification/try-test-commands.ts";
 import { publicRegistries } from "../../../languages/tooling.ts";
 import { setupLimitMs, setupSource, shortfallIn, worthOf } from "../model.ts";
@@ -97,6 +101,8 @@ interface Memory {
   tries: number;
   /** Without the time between a crash and the next start. */
   spentMs: number;
+  /** The time of installs, which is not among `spentMs` until they have taken as long as it may. */
+  installMs: number;
   /** The time limit ended a try. */
   isCutShort?: true;
   /** Of the recipes that ran and were not refused, the one with the most tests that pass. */
@@ -124,7 +130,7 @@ export async function findRecipe(
   bench: RecipeBench,
   assignment: SetupAssignment,
 ): Promise<Result<SolvedSetup, string>> {
-  const nothingTried = { tries: 0, spentMs: 0, best: null, problem: "", note: "" };
+  const nothingTried = { tries: 0, spentMs: 0, installMs: 0, best: null, problem: "", note: "" };
   const memory: Memory = { last: assignment.earlier, ...nothingTried };
   let countedAt = agent.clock.now();
   function leftMs(): number {
@@ -243,6 +249,7 @@ function setupDialogue(work: Work): Dialogue<SolvedSetup> {
     const doubt = isUnseen ? await doubtAbout(proposal, work) : null;
     const judged = doubt === null ? await judgeProposal(proposal, work) : no(doubt);
     if (judged.ok) return { answer: judged.value };
+    if (work.leftMs() <= 0) return { answer: spoilSample("setup", "its time is up") };
     const next = "Your shell has this recipe's environment. Improve the recipe, or give up.";
     return refuseReply("setup", judged.error, next);
   }
@@ -262,8 +269,7 @@ function setupDialogue(work: Work): Dialogue<SolvedSetup> {
         memory.note = proposed.value.note;
         await switchTo(proposed.value.proposal);
         const { found, report } = await tryOnSample(proposed.value.proposal, work);
-        const left = `${Math.max(0, Math.round(work.leftMs() / 60_000))} min are left.`;
-        return { text: `${report}\n${left}`, hasFailed: found === null };
+        return { text: `${report}\n${timeLeftText(work)}`, hasFailed: found === null };
       },
     },
     mustAnswer: (replies) =>
@@ -276,13 +282,16 @@ function setupDialogue(work: Work): Dialogue<SolvedSetup> {
 
 class TimeIsUp extends Error {}
 
+const timeLeftText = ({ leftMs }: Pick<Work, "leftMs">): string =>
+  `${Math.max(0, Math.round(leftMs() / 60_000))} min are left.`;
+
 const timeIsUpText = ({ settings }: RecipeBench): string =>
   `It stopped after ${Math.round(setupLimitMs(settings.limits) / 60_000)} min; ` +
   "`limits.testSeconds` above 300 gives it longer";
 
 /** The sandbox of a try, whose jobs have few test files. Throws TimeIsUp where that ends one. */
 function openTries(work: Work): TrialSandbox {
-  const { agent, bench, assignment } = work;
+  const { agent, bench, assignment, memory } = work;
   function requireTime(): number {
     const leftMs = work.leftMs();
     if (leftMs <= 0) throw new TimeIsUp();
@@ -301,12 +310,15 @@ function openTries(work: Work): TrialSandbox {
       return probe({ ...job, tree: withChanges(job.tree, deletions) });
     },
     async prepare(project) {
-      const late = new AbortController();
-      const cancel = agent.clock.at(agent.clock.now() + requireTime(), () => late.abort());
+      const [late, start] = [new AbortController(), agent.clock.now()];
+      const freeMs = setupLimitMs(bench.settings.limits) - memory.installMs;
+      const cancel = agent.clock.at(start + requireTime() + freeMs, () => late.abort());
       const signal = AbortSignal.any([agent.stop, late.signal]);
       const prepared = await Promise.resolve(agent.sandbox.prepare?.(project, signal)).finally(
         cancel,
       );
+      const ms = Math.min(freeMs, agent.clock.now() - start);
+      [memory.installMs, memory.spentMs] = [memory.installMs + ms, memory.spentMs - ms];
       agent.stop.throwIfAborted();
       if (late.signal.aborted) throw new TimeIsUp();
       return prepared ?? ok({ lines: [], warnings: [] });
@@ -422,6 +434,10 @@ function openShell(agent: SetupAgent, terms: ShellTerms): Shell {
     if (outcome.kind !== "unavailable" || !outcome.lasting) return requireRan(outcome);
     return notRun(outcome.because);
   }
+  const withTimeLeft = (outcome: EndedOutcome): EndedOutcome => ({
+    ...outcome,
+    output: `${outcome.output.trimEnd()}\n[${timeLeftText(terms)}]`,
+  });
   return {
     async shell(name, tree, text, trees) {
       const limitMs = commandLimitMs(terms.settings.limits);
@@ -434,10 +450,11 @@ function openShell(agent: SetupAgent, terms: ShellTerms): Shell {
       const online = /^\s*online(?:\s*(?:;|&&)\s*|\s+)([^]+)/u.exec(text)?.[1];
       // Only an offline job builds a new workspace.
       const offline = await run({ ...job, command: online === undefined ? text : ":" });
-      if (online === undefined || offline.kind !== "finished" || offline.code !== 0) return offline;
+      if (online === undefined || offline.kind !== "finished" || offline.code !== 0)
+        return withTimeLeft(offline);
       const command = `{\n${throughProxy(":")}\n} >/dev/null 2>&1\n${online}`;
       const outcome = await run({ ...job, command, registries: publicRegistries });
-      return { ...outcome, output: offline.output + outcome.output };
+      return withTimeLeft({ ...outcome, output: offline.output + outcome.output });
     },
     release: async (name) => agent.sandbox.release?.(name),
   };
