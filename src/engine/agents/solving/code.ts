@@ -325,7 +325,11 @@ async function tryExisting(
       ? { answer }
       : failTry(answer, problem, "If that is only because tests use the old path or name");
   }
-  if (tried.broken !== null && unit.outdated.length > 0) {
+  // A file does not load as it is if its outdated tests import what the code removes.
+  const isEditedFile = ({ name }: { readonly name: string }) =>
+    tests?.edits.some(({ path }) => `/${path}`.endsWith(`/${name}`)) === true;
+  const isUnloaded = tried.failed.length > 0 && tried.failed.every(isEditedFile);
+  if ((tried.broken !== null || isUnloaded) && unit.outdated.length > 0) {
     // The authors' rewritten tests decide when the version is examined.
     const problem = `With your edits, ${brokenRunText(tried)}`;
     return tests ? { answer } : failTry(answer, problem, "If an outdated test alone is the cause");
