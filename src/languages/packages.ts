@@ -1,6 +1,7 @@
-// New packages: how a brief names them, and how a language adds them to a manifest.
+// Packages: how a brief names them, and how a language declares, adds and locks them.
 import { no, ok, type Brand, type Result } from "../core/kernel.ts";
 import { fileNameOf, folderPrefixOf, parsePath, type Path, type Tree } from "../core/tree.ts";
+import { inFolder, subtree } from "./manifests.ts";
 
 /** Neither can be an option, a URL, a local path or shell syntax. */
 type PackageName = Brand<string, "PackageName">;
@@ -24,6 +25,17 @@ export interface Packaging {
   readonly names: RegExp;
   /** What GitHub's advisory database calls the registry. */
   readonly ecosystem: string;
+  /** URL prefixes that its commands need even if the repository has no dependencies yet. */
+  readonly registries: readonly string[];
+  /** Matches the files that declare packages or their sources. */
+  readonly inputs: RegExp;
+  readonly declared: (tree: Tree, path: string) => readonly Dependency[];
+  /** The one spelling of a name that has several. */
+  readonly normalName?: (name: string) => string;
+  /** Matches the files that `lock` may keep up to date. */
+  readonly locks?: RegExp;
+  /** Null if Quorum cannot run the manager. */
+  readonly lock?: (tree: Tree, path: string) => Lock | null;
   /** Patterns for lockfiles, whose first group is a version. @param name a pattern too. */
   readonly locked?: (name: string) => readonly string[];
   /** Fails with the reason why Quorum cannot add the package. */
@@ -35,10 +47,70 @@ export interface Addition {
   readonly text?: string;
   /** Runs at the top of the tree with access to registries. It must run no install scripts. */
   readonly command?: string;
-  /** URL prefixes that the command needs even if the repository has no dependencies yet. */
-  readonly registries?: readonly string[];
   /** Kept with the manifest. Whatever else the command writes is dropped. */
   readonly lockfiles?: readonly string[];
+}
+
+/** Something that an install would ask a server for. */
+export interface Dependency {
+  /** A package's name, or a URL without its scheme. */
+  readonly name: string;
+  /** Where it is no plain dependency: what it serves as, such as "the source of left-pad". */
+  readonly role?: string;
+  /** The package manager wrote it, because another package needs it. */
+  readonly isImplied?: boolean;
+}
+
+/** How the package manager brings one file up to date with the manifests. */
+export interface Lock {
+  /** Like that of an addition. It must leave the versions of other packages as they are. */
+  readonly command: string;
+  /** All that the result depends on, as JSON. While this stays the same, nothing runs. */
+  readonly basis: unknown;
+  /** The file is a manifest that authors edit, and the command only completes it. */
+  readonly isManifest?: true;
+  /** Further lockfiles that the command writes. */
+  readonly lockfiles?: readonly string[];
+  /** Matches source files that the command reads, and of which it runs and sends nothing. */
+  readonly sources?: RegExp;
+  /** Takes out of the written text what only this machine's package manager would put there. */
+  readonly finish?: (text: string, old: string) => string;
+}
+
+/** For a lock that is planned as if its file lay at the top of the tree. */
+export const inOwnFolder =
+  (plan: (tree: Tree, name: string) => Lock | null) =>
+  (tree: Tree, path: string): Lock | null => {
+    const prefix = folderPrefixOf(path);
+    const lock = plan(subtree(tree, prefix.slice(0, -1)), fileNameOf(path));
+    if (!lock) return null;
+    const lockfiles = (lock.lockfiles ?? []).map((name) => prefix + name);
+    return { ...lock, command: inFolder(prefix.slice(0, -1), lock.command), lockfiles };
+  };
+
+/** Another commit of the same repository is no other source. */
+export const fromUrl = (url: string, of?: string): Dependency => ({
+  name: url.replace(/^[\w+]+:(?:\/\/)?(?:git@)?|(?:\.git)?\/?(?:#.*|(?<=\/.*)@[^/]*)?$/gu, ""),
+  role: of ? `the source of ${of}` : "a source",
+});
+
+/** The sources in a file of settings. */
+export const urlsIn = (text: string): readonly Dependency[] =>
+  (text.replace(/^\s*[#;].*/gmu, "").match(/(?:\b[a-z+]{3,12}:\/\/|\bgit@)[^\s"',<]+/gu) ?? []).map(
+    (url) => fromUrl(url),
+  );
+
+/** With another version in the tables of Cargo or Poetry; null if none states one for the name. */
+export function withTomlVersion(text: string, name: string, version: string): string | null {
+  const key = `"?${name.replace(/[-_.]/gu, "[-_.]")}"?`;
+  const inline = new RegExp(`^(${key} *= *(?:\\{.*?\\bversion *= *)?)"[^"]*"`, "gimu");
+  const ownTable = new RegExp(`^\\[.*dependencies\\.${key}\\]`, "iu");
+  const tables = text.split(/^(?=\[)/mu).map((table) => {
+    const old = ownTable.test(table) ? /^(version *= *)"[^"]*"/gmu : inline;
+    const isListed = /^\[.*dependencies/u.test(table) && table.match(old) !== null;
+    return { isListed, text: isListed ? table.replace(old, `$1"${version}"`) : table };
+  });
+  return tables.some((one) => one.isListed) ? tables.map((one) => one.text).join("") : null;
 }
 
 export interface AdvisoryQuery {

@@ -52,6 +52,8 @@ export const isMinifiedCode = (path: Path, entry: Entry | null | undefined): boo
 /** What generators and packages gave to a change, as the journal keeps it. */
 export interface Generation {
   readonly regenerated: readonly { readonly command: string; readonly paths: readonly Path[] }[];
+  /** Lockfiles that the package manager wrote. */
+  readonly locked?: readonly Path[];
   /** Files that a generator changes, and that Quorum may not write. */
   readonly stale: readonly string[];
   /** Files that a generator changes also without the change, and that stay as they are. */

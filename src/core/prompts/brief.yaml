@@ -61,8 +61,11 @@ testRule: >-
   -v`, the command that runs the tests afterwards and names each.
 
 packagesRule: >-
-  Only if a unit cannot reasonably do without a new package, give it a line `package:
-  {{packageForm}}` ({{manifests}}) for each of at most {{packagesMax}} packages; it then waits for a person.
+  Give a unit a line `package: {{packageForm}}` ({{manifests}}) for each of at most {{packagesMax}} packages
+  that it adds or that get another version, so that its solvers have them installed. Add only what the
+  issue asks for, or what the work cannot reasonably do without: a name that no maintainer wrote waits
+  for a person. To remove a package or move it to another group, only name its manifest in files. The
+  package manager writes lockfiles and compiled requirements.
 
 noPackages: >-
   No package can be added. If the work cannot reasonably do without a new one, ask a question.

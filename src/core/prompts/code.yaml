@@ -22,8 +22,9 @@ codeRules: >-
 
 packagesRule: >-
   Import no package that the repository neither lists nor imports, even if it is installed, and never
-  rebuild one. If you need one that no maintainer has refused, stop at once and answer only
-  `needs package: name, why`.
+  rebuild one. Where the issue changes dependencies, edit the manifests, and never a lockfile or a hash:
+  the package manager writes those when you answer. If you need a package that is not installed, and
+  that no maintainer has refused, stop at once and answer only `needs package: name, why`.
 
 noTests: >-
   Change no test, even if the issue asks for tests: others write them.

@@ -183,7 +183,7 @@ export function isProtectedPath(path: string, tree?: Tree): boolean {
   const name = parts.pop() ?? "";
   if (parts.some((part) => folders.has(part))) return true;
   if (tree && isOnlyNamedLikeScript(path, tree)) return false;
-  if (parts.at(-1) === "requirements" && name.endsWith(".txt")) return true;
+  if (parts.at(-1) === "requirements" && /\.(?:txt|in)$/.test(name)) return true;
   if (supportedLanguages.some(({ redFlags }) => redFlags.protectedFiles?.has(name))) return true;
   return files.has(name) || shapes.some((shape) => shape.test(name));
 }

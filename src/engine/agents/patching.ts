@@ -16,10 +16,15 @@ import { editsBetween } from "../../core/patch/between.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
-import { copiedIn, type CopiedFile } from "../../core/patch/generated-files.ts";
+import { copiedIn, type CopiedFile, type Generation } from "../../core/patch/generated-files.ts";
 import { voteKey } from "../../core/patch/vote-key.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
-import { flaggedField, linesText, type ProposedChange } from "../../core/red-flags/flag.ts";
+import {
+  flaggedField,
+  linesText,
+  type ProposedChange,
+  type RaisedFlag,
+} from "../../core/red-flags/flag.ts";
 import { flagWithGenerated } from "../../core/red-flags/raise.ts";
 import { redFlags as allFlags } from "../../core/red-flags/table.ts";
 import {
@@ -38,6 +43,12 @@ import { openPrompts } from "../../core/text/templates.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";
 import { isDocumentation } from "../../core/conventions/model/documentation.ts";
+import {
+  lockEdits,
+  refuseLockfileEdit,
+  withoutLockfileTexts,
+} from "../../features/dependency-changes/engine.ts";
+import { standInsFor } from "../../features/dependency-changes/model.ts";
 import { applyStyle, formattersOf, type StyleResult } from "../../features/formatting/model.ts";
 import {
   nothingGenerated,
@@ -111,6 +122,7 @@ interface FlaggingContext extends UnitContext {
 /** The files that the plan names, and those that this author or an earlier one has needed. */
 const plannedPaths = ({ unit, start, needed }: FlaggingContext): readonly string[] => [
   ...pathsOf(unit),
+  ...(unit.packages ?? []).map(({ manifest }) => manifest),
   ...needed,
   ...start.flatMap(({ path }) => (isProtectedPath(path) ? path : [])),
 ];
@@ -162,7 +174,9 @@ export function openPatching(
   const [{ tree, run }, needs] = [given, { paths: [] as readonly string[] }];
   const context = () => ({ ...given, start, needed: needs.paths });
   const forbidden = (path: Path, after?: Tree) =>
-    refusalOf(context(), role, path)?.cause ?? refuseChangedSpec(given, after ?? tree, path);
+    refuseLockfileEdit(given, after, path) ??
+    refusalOf(context(), role, path)?.cause ??
+    refuseChangedSpec(given, after ?? tree, path);
   const draft = openDraft(treeAfterEdits(tree, start), forbidden);
   const attemptWith: Attempt = async (patch, tests, isPostponed) => {
     const withheld = draft.withheld();
@@ -191,8 +205,9 @@ export function openPatching(
         return refuseMalformed("The reply holds no edit.");
       if (mode === "anew" && read.value.length > 0) draft.clear();
       [latest.tried, latest.toolUses] = [null, draft.toolUses()];
-      const touched = [...draft.edits(), ...read.value];
-      const errors = [...new Set([...draft.dropForbidden(), ...draft.apply(read.value)])];
+      const fresh = withoutLockfileTexts(given, draft.tree(), read.value);
+      const touched = [...draft.edits(), ...fresh];
+      const errors = [...new Set([...draft.dropForbidden(), ...draft.apply(fresh)])];
       if (errors.length > 0) {
         const [flag] = touched.flatMap(({ path }) => refusalOf(context(), role, path)?.flag ?? []);
         return refuseUnapplied(errors, flag, draft);
@@ -408,7 +423,7 @@ async function tryStyled(
   return { answer, feedback: { ...feedback, problem: `${feedback.problem}\n${problem}` } };
 }
 
-/** The edits with what generators add to them, unless a limit or a red flag spoils them. */
+/** The edits with what package managers and generators add, unless a rule spoils them. */
 async function patchOf(
   context: FlaggingContext,
   role: "code" | "tests",
@@ -416,22 +431,26 @@ async function patchOf(
 ): Promise<Patch | CheckedAnswer> {
   const applies = applyEdits(context.tree, written);
   if (!applies.ok) return failTry(spoilSample("format", applies.error), applies.error);
-  if (role === "tests" && !context.unit.onlyTests) {
-    const edits = await withGeneratedTests(
-      context,
-      context.beside ?? [],
-      written,
-      context.generated,
-    );
-    return flagEdits(context, role, { edits });
+  const locking = await lockEdits(context, written, context.beside);
+  if (!locking.ok)
+    return failTry(spoilSample("check", locking.error.split("\n", 1)[0] ?? ""), locking.error);
+  const { edits, locked } = locking.value;
+  const withLocked = (known?: Generation) =>
+    locked[0] ? { ...nothingGenerated, ...known, locked } : known;
+  const { beside = [], generated, unit } = context;
+  if (role === "tests" && !unit.onlyTests) {
+    const generation = withLocked();
+    const all = await withGeneratedTests(context, beside, edits, generated);
+    return flagEdits(context, role, { edits: all, ...(generation && { generation }) });
   }
-  const made = await regenerateEdits(context, written);
+  const made = await regenerateEdits(context, edits);
   if (!made.ok) return failTry(made.error.answer, made.error.problem);
-  const { generation } = made.value;
+  const generation = withLocked(made.value.generation);
   const own = applies.value.filter(({ path }) => !regeneratedIn(generation).includes(path));
   const flagWith = (copied: readonly CopiedFile[]) =>
     flagEdits(context, role, {
       ...made.value,
+      ...(generation && { generation }),
       ...(copied[0] && { generation: { ...nothingGenerated, ...generation, copied } }),
     });
   const copied = await findCopies(context, own);
@@ -439,6 +458,25 @@ async function patchOf(
   // A short copy looks like our own code, and must not be refused by the rules for that.
   const all = "answer" in patch ? await findCopies(context, own, true) : copied;
   return all.length > copied.length ? flagWith(all) : patch;
+}
+
+function byOrigin(changes: readonly Change[], generation?: Generation) {
+  const [made, copied] = [new Set(regeneratedIn(generation)), new Set(copiedIn(generation))];
+  return Object.groupBy(changes, ({ path }) => {
+    if (generation?.locked?.includes(path)) return "locked";
+    return copied.has(path) ? "copies" : made.has(path) ? "made" : "changes";
+  });
+}
+
+function refuseFlagged(flags: readonly RaisedFlag[], diff: string): CheckedAnswer | null {
+  const spoiling = flags.filter(({ severity }) => severity === "spoil");
+  if (!spoiling[0]) return null;
+  const { id, detail } = spoiling[0];
+  const answer = { ...spoilSample(id, `the red flag ${id} was raised: ${detail}`), draft: diff };
+  return failTry(
+    answer,
+    spoiling.map((one) => `${one.id}: ${one.detail}${linesText(one.id, one.lines)}`).join("\n"),
+  );
 }
 
 function flagEdits(
@@ -450,11 +488,7 @@ function flagEdits(
   const { tree, syntax, unit, run } = context;
   const applied = applyEdits(tree, edits);
   if (!applied.ok) return failTry(spoilSample("format", applied.error), applied.error);
-  const [regenerated, copied] = [new Set(regeneratedIn(generation)), new Set(copiedIn(generation))];
-  const copies = applied.value.filter(({ path }) => copied.has(path));
-  const { changes = [], made = [] } = Object.groupBy(without(applied.value, copies), ({ path }) =>
-    regenerated.has(path) ? "made" : "changes",
-  );
+  const { changes = [], made = [], copies = [], locked = [] } = byOrigin(applied.value, generation);
   const moves = movesIn(edits, tree, withChanges(tree, changes));
   const { conventions } = run.started;
   const code = changes.filter(({ path }) => !conventions || !isDocumentation(conventions, path));
@@ -474,23 +508,20 @@ function flagEdits(
   const diff = clipText(ownDiff, diffCharsMax) + showGenerated(tree, made, built, generation);
   const lines = changedLines(moved, byHand);
   const stale = generation?.stale ?? [];
-  const whole = treeAfterEdits(tree, withoutGenerated(context.beside ?? [], [...regenerated]));
+  const whole = treeAfterEdits(
+    tree,
+    withoutGenerated(context.beside ?? [], regeneratedIn(generation)),
+  );
   const patchLinesMax = linesAllowed(context, byHand);
-  const change = { role, changes, moves, stale, patchLinesMax };
+  const flagged = [...changes, ...standInsFor(tree, locked)];
+  const change = { role, changes: flagged, moves, stale, patchLinesMax };
   const flags = flagWithGenerated(
     { ...proposedIn({ ...context, tree: whole }, change), base: tree },
     made,
     copies,
   );
-  const spoiling = flags.filter(({ severity }) => severity === "spoil");
-  if (spoiling[0]) {
-    const { id, detail } = spoiling[0];
-    const answer = { ...spoilSample(id, `the red flag ${id} was raised: ${detail}`), draft: diff };
-    return failTry(
-      answer,
-      spoiling.map((one) => `${one.id}: ${one.detail}${linesText(one.id, one.lines)}`).join("\n"),
-    );
-  }
+  const spoiled = refuseFlagged(flags, diff);
+  if (spoiled) return spoiled;
   const ids = (shown: boolean) =>
     flags.filter((f) => (f.severity === "warn") === shown).map((f) => f.id);
   // The vote key leaves comments out; where they are what is asked for, each text counts for

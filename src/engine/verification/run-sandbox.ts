@@ -23,7 +23,7 @@ import { runScene, type SceneSite } from "../../features/application/engine/scen
 import { withApplication } from "../../features/application/model.ts";
 import { applicationOf } from "../../features/application/run.ts";
 import { Aborted } from "../loop/loaded-run.ts";
-import { manifestsFor } from "../tree/installed-trees.ts";
+import { approvedManifestsFor } from "../tree/installed-trees.ts";
 import type { Trees } from "../tree/trees.ts";
 import { openJobOutcomes, processKey } from "./job-outcomes.ts";
 import { withoutMachineFaults } from "./machine-faults.ts";
@@ -268,6 +268,10 @@ export function openRunSandboxes(
         const use = of(isBase ? "base" : "part", false);
         return runOnce({ ...whole, limitMs: commandMs }, time, use);
       },
+      async online(job, from) {
+        const whole = { ...(await shared(from)), ...job, setup: null, limitMs: commandMs };
+        return runOnce(whole, 1, { ...of("part"), isCommand: true });
+      },
       prove: (job) => runOnce({ ...job, signal }, 1, of("part")),
       trials: {
         run: (job) => runOnce({ ...job, signal }, 1, of("base")),
@@ -322,7 +326,7 @@ export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<Sandb
     ...baseProject(repository, { head, tree }, config, chosen?.path),
     ...(recipe && { recipe }),
   };
-  const manifests = manifestsFor(run, tree, of);
+  const manifests = await approvedManifestsFor(run, trees, tree, of);
   if (manifests !== tree) return { ...project, manifests };
   // A run from before toolchain detection keeps the Node that its recorded results come from.
   const { kind, findings, withoutCode } = run.baseTests;

@@ -80,6 +80,11 @@ export interface RunSandbox {
   release(workspace: string): Promise<void>;
   /** A generator's job, in a fresh folder. Its outcome says what it did to the files. */
   generate(job: GeneratorJob): Promise<SandboxOutcome>;
+  /** A package manager's job, which reaches registries. @param from the tree of its install. */
+  online?(
+    job: Pick<SandboxJob, "tree" | "command" | "registries">,
+    from: Tree,
+  ): Promise<SandboxOutcome>;
   /** A prover's job, which gets neither the repository's `setup` nor its dependencies. */
   prove(job: SandboxJob): Promise<SandboxOutcome>;
   /** The repository's next jobs find no earlier outcome, or only those of bases and commands. */

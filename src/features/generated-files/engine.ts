@@ -158,6 +158,8 @@ export function showGenerated(
   );
   if (generation?.copied)
     heads.push(`# Exact copies from installed packages: ${shortList(copiedIn(generation))}`);
+  if (generation?.locked)
+    heads.push(`# Written by the package manager: ${shortList(generation.locked)}`);
   if (built.length > 0) {
     const paths = shortList(built.map(({ path }) => path));
     heads.push(`# Generated or vendored, and changed by the author: ${paths}`);

@@ -53,7 +53,9 @@ export interface GeneratorContext {
 }
 
 export const regeneratedIn = (generation: Generation | undefined): readonly Path[] =>
-  generation?.regenerated.flatMap(({ paths }) => paths) ?? [];
+  generation
+    ? [...generation.regenerated.flatMap(({ paths }) => paths), ...(generation.locked ?? [])]
+    : [];
 
 /** The files whose origin Quorum has checked, so that no agent needs to read them. */
 export const accountedFor = (generation: Generation | undefined): readonly Path[] => [
@@ -221,8 +223,9 @@ export async function regenerate(
 ): Promise<Result<RegeneratedTree, GeneratorFailure>> {
   const { base } = given;
   const changed = changedPaths(base, written);
+  // No generator writes a protected file, and each needs the lockfile that fits the manifests.
   const isMarked = (path: Path) =>
-    isCommittedOutput(base, path) || isMarkedGenerated(written, path);
+    !isProtectedPath(path) && (isCommittedOutput(base, path) || isMarkedGenerated(written, path));
   const probes = (await probeAll(given)).filter(
     ({ generator, outputs }) =>
       isThorough || generator.origin !== "build" || outputs.size > 0 || changed.some(isMarked),

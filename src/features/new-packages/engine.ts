@@ -1,6 +1,6 @@
 // Prepares a unit's files: those of its starter, and the manifests with its approved packages.
 import { no, ok, type Result } from "../../core/kernel.ts";
-import { parsePath, textAt, withChanges, type Path, type Tree } from "../../core/tree.ts";
+import { withChanges, type Tree } from "../../core/tree.ts";
 import { homeOf } from "../../core/verify/dependencies.ts";
 import type { Sandbox, SandboxProject } from "../../core/verify/sandbox-port.ts";
 import { causeIn } from "../../core/verify/usable-test-command.ts";
@@ -10,9 +10,16 @@ import { digestAt } from "../../engine/tree/digest.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { withFiles } from "../../engine/tree/trees.ts";
 import { projectOf, runJob } from "../../engine/verification/run-sandbox.ts";
-import { noSandboxError, requireRan } from "../../engine/verification/sandbox.ts";
-import { inSections, readSections, shellWord } from "../../languages/manifests.ts";
+import { noSandboxError } from "../../engine/verification/sandbox.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
+import { packagingOf } from "../../languages/table.ts";
+import {
+  runManager,
+  updateLockfiles,
+  withWritten,
+  type Online,
+} from "../dependency-changes/engine.ts";
+import { withFileText } from "../dependency-changes/model.ts";
 import { setUpStarter, tryStarter } from "../new-project/engine.ts";
 import { packagesFor, starterOf } from "../new-project/model.ts";
 import { additionOf, advisoryQuery, type AdvisoryCheck, type PreparedFile } from "./model.ts";
@@ -83,62 +90,37 @@ async function addPackages(
   return no(`${names} cannot be installed: ${because}`);
 }
 
-/** All commands run in one job, so that each sees what those before it wrote. */
-async function withPackages(
+/** The packages join their manifests, and then the lockfiles follow. */
+export async function withPackages(
   before: Tree,
   packages: readonly Package[],
   { sandbox, project, signal }: InstallContext,
 ): Promise<Result<Tree, string>> {
+  const online: Online = (job) => runJob(sandbox, { ...job, project, limitMs, signal });
   let tree = before;
   const additions = [];
   for (const one of packages) {
     const addition = additionOf(tree, one, homeOf(project, one.manifest));
     if (!addition.ok) return no(`${one.name} cannot be added: ${addition.error}`);
-    const { text, command, lockfiles = [], registries = [] } = addition.value;
+    const { text, command, lockfiles = [] } = addition.value;
     if (text !== undefined) tree = withFileText(tree, one.manifest, text);
-    if (command) additions.push({ ...one, command, lockfiles, registries });
+    if (command) additions.push({ ...one, command, lockfiles });
   }
-  if (additions.length === 0) return ok(tree);
-  const names = new Set(additions.flatMap(({ manifest, lockfiles }) => [manifest, ...lockfiles]));
-  const paths = [...names].flatMap((name) => parsePath(name) ?? []);
-  const commands = [
-    ...additions.map(({ command }) => command),
-    ...paths.map((path) => `test ! -e ${shellWord(path)} || cat ${shellWord(path)}`),
-  ];
-  const registries = additions.flatMap((one) => one.registries);
-  const job = { tree, project, registries, command: inSections(commands), limitMs, signal };
-  const ended = await runJob(sandbox, job);
-  if (ended.kind === "unavailable" && ended.lasting) {
-    return no(`${additions.map(({ name }) => name).join(", ")} cannot be added: ${ended.because}`);
-  }
-  const outcome = requireRan(ended);
-  const sections = readSections(outcome.output, commands.length);
-  if (sections === null) {
-    const cause = outcome.kind === "limit" ? `${outcome.which} limit` : causeIn(outcome.output);
-    return no(`the package manager did not finish: ${cause}`);
-  }
-  for (const [i, { name }] of additions.entries()) {
-    const { code, output = "" } = sections[i] ?? {};
-    if (code === 0) continue;
-    // The first error is often just a code.
-    const about = output.split("\n").filter((line) => line.includes(name));
-    const causes = new Set([causeIn(output), causeIn(about.join("\n")) || []].flat());
-    return no(`${name} cannot be added: ${[...causes].join(" · ")}`);
-  }
-  for (const [i, path] of paths.entries()) {
-    const file = sections[additions.length + i];
-    if (file?.code !== 0) return no(`${path} could not be read from the sandbox`);
-    if (tree.get(path)?.encoding) return no(`${path} is not in UTF-8, so no package can be added`);
-    if (file.output !== "") tree = withFileText(tree, path, file.output);
-  }
-  return ok(tree);
-}
-
-/** The file keeps its mode and its line endings, which a checkout may have converted. */
-function withFileText(tree: Tree, path: Path, text: string): Tree {
-  const ending = textAt(tree, path)?.includes("\r\n") ? "\r\n" : "\n";
-  const mode = tree.get(path)?.mode === "100755" ? "100755" : "100644";
-  return withChanges(tree, [{ path, entry: { mode, content: text.replace(/\r?\n/gu, ending) } }]);
+  if (additions.length === 0) return updateLockfiles(online, before, tree);
+  const files = additions.flatMap(({ manifest, lockfiles }) => [manifest, ...lockfiles]);
+  const written = await runManager(online, tree, {
+    commands: additions.map(({ command }) => command),
+    registries: additions.flatMap(({ manifest }) => packagingOf(manifest)?.registries ?? []),
+    files,
+  });
+  if (written.ok)
+    return updateLockfiles(online, before, withWritten(before, tree, written.value), files);
+  const { at, output } = written.error;
+  const name = additions[at]?.name ?? "a package";
+  // The first error is often just a code.
+  const about = output.split("\n").filter((line) => line.includes(name));
+  const causes = new Set([causeIn(output), causeIn(about.join("\n")) || []].flat());
+  return no(`${name} cannot be added: ${[...causes].join(" · ")}`);
 }
 
 const foundMax = 10;

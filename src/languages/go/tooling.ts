@@ -2,7 +2,7 @@
 import { no, ok } from "../../core/kernel.ts";
 import { folderPrefixOf, textAt, type Tree } from "../../core/tree.ts";
 import { hasFile, readText, shellWord } from "../manifests.ts";
-import type { Packaging } from "../packages.ts";
+import { inOwnFolder, type Dependency, type Lock, type Packaging } from "../packages.ts";
 import { fileLike, type StyleRow } from "../style.ts";
 import type { BuildCache } from "../testing.ts";
 import {
@@ -162,11 +162,66 @@ export function caches(tree: Tree): readonly BuildCache[] {
   return [{ paths: ["~/.cache/go-build"], fill, ...limits, ...(isShared && { fillForVersion }) }];
 }
 
+const withoutComments = (text: string | null): string => (text ?? "").replace(/\/\/.*/gu, "");
+
+/** The lines of one directive in go.mod or go.work, inside and outside its blocks. */
+const directives = (text: string, verb: string): readonly string[] =>
+  [...text.matchAll(new RegExp(String.raw`^\s*${verb}\b\s*(?:\(([^]*?)^\s*\)|(.+))`, "gmu"))]
+    .flatMap(([, block, line]) => (block ?? line ?? "").replaceAll('"', "").match(/\S.*/gu) ?? [])
+    .filter((line) => !line.startsWith("//"));
+
+function declared(tree: Tree, path: string): readonly Dependency[] {
+  const text = readText(tree, path) ?? "";
+  const sums = readText(tree, `${folderPrefixOf(path)}go.sum`) ?? "";
+  const replaced = directives(text, "replace").map((line) =>
+    line.split("=>").map((side) => side.trim().split(/\s/u)[0] ?? ""),
+  );
+  const isLocal = (name: string) => replaced.some(([from, to]) => from === name && to?.[0] === ".");
+  const required = directives(text, "require").map((line) => {
+    const [name = ""] = line.split(/\s/u);
+    return { name, isImplied: line.includes("// indirect") && `\n${sums}`.includes(`\n${name} `) };
+  });
+  return [
+    ...required.filter(({ name }) => !isLocal(name)),
+    ...replaced.flatMap(([from, name = "."]) =>
+      name.startsWith(".") ? [] : { name, role: `the source of ${from}` },
+    ),
+  ];
+}
+
+/**
+ * Tidying looks up every import that no module provides, so it runs without a network, after the
+ * modules of go.mod are downloaded. Listing the packages finds the indirect ones that go.mod lacks.
+ */
+function lock(tree: Tree, name: string): Lock | null {
+  if (hasFile(tree, "vendor/modules.txt")) return null;
+  // The command of go.mod writes it.
+  if (name === "go.sum") return { basis: null, command: "true" };
+  const offline = "GOPROXY=off GOSUMDB=off GONOPROXY=none go";
+  const download = "go mod download all";
+  const list = `${offline} list -mod=mod -e -deps -test ./... >/dev/null`;
+  return {
+    isManifest: true,
+    lockfiles: ["go.sum"],
+    sources: /\.go$/u,
+    basis: withoutComments(readText(tree, "go.mod")).split(/\s+/u),
+    command:
+      `${offline} mod tidy 2>/dev/null || { ${download} && { ${list}; ${download}; } && ` +
+      // In a workspace, the imports of other members are in no go.mod.
+      `${offline} mod tidy $(test -z "$(go env GOWORK)" || echo -e); }`,
+  };
+}
+
 /** Adds a module with `go get`. */
 export const packaging: Packaging = {
   manifests: /(?:^|\/)go\.mod$/u,
   names: /^[a-z\d-]+(?:\.[a-z\d-]+)+(?:\/[\w.-]+)*$/u,
   ecosystem: "go",
+  registries: registriesOf.go,
+  inputs: /(?:^|\/)go\.(?:mod|work)$/u,
+  declared,
+  locks: /(?:^|\/)go\.(?:mod|sum)$/u,
+  lock: inOwnFolder(lock),
   locked: (name) => [String.raw`^(?:require |\t)${name} v(\S+)`],
   add(tree, wanted) {
     const { name, version } = wanted;

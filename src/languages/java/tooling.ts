@@ -1,9 +1,9 @@
 // How Java repositories are installed, tested and formatted, with Maven or Gradle.
-import { no, ok } from "../../core/kernel.ts";
-import { readXmlDocuments } from "../../core/text/xml.ts";
+import { memoizeWeakly, no, ok } from "../../core/kernel.ts";
+import { readXmlDocuments, type XmlElement } from "../../core/text/xml.ts";
 import type { Tree } from "../../core/tree.ts";
 import { hasFile, readText, shellWord } from "../manifests.ts";
-import type { Packaging } from "../packages.ts";
+import { urlsIn, type Dependency, type Packaging } from "../packages.ts";
 import { fileWith, type StyleRow } from "../style.ts";
 import { foldersWith, type BuildCache } from "../testing.ts";
 import {
@@ -233,23 +233,71 @@ function gradleCaches(tree: Tree): readonly BuildCache[] {
   ];
 }
 
+const elementsOf = (text: string) => readXmlDocuments(text, /^/gu)[0] ?? [];
+const childOf = (one: XmlElement | undefined, tag: string) =>
+  one?.children.find(({ name }) => name === tag);
+const textOf = (one: XmlElement | undefined, tag: string) => childOf(one, tag)?.text.trim();
+
+const modulesIn = memoizeWeakly((tree: Tree) =>
+  foldersWith(tree, /^pom\.xml$/u).map((folder) =>
+    textOf(elementsOf(readText(tree, folder + pom) ?? "").at(-1), "artifactId"),
+  ),
+);
+
+function declared(tree: Tree, path: string): readonly Dependency[] {
+  const text = readText(tree, path) ?? "";
+  if (!path.endsWith(".xml")) {
+    const names = text.match(/(?<=["'])[\w-]+\.[\w.-]+:[\w.-]+(?=[:"'])/gu) ?? [];
+    return [
+      ...names.map((name) => ({ name })),
+      ...urlsIn(text.match(/maven\b[^}]*/gu)?.join() ?? ""),
+    ];
+  }
+  return elementsOf(text).flatMap((one) => {
+    if (/^(?:pluginR|r)epository$/u.test(one.name)) return urlsIn(textOf(one, "url") ?? "");
+    const artifact = textOf(one, "artifactId");
+    if (!artifact || one.name === "exclusion" || modulesIn(tree).includes(artifact)) return [];
+    const name = `${textOf(one, "groupId") ?? "org.apache.maven.plugins"}:${artifact}`;
+    // Maven's own plugins are part of Maven.
+    return /^org\.apache\.maven\.plugins:maven-[a-z]{1,12}-plugin$/u.test(name) ? [] : { name };
+  });
+}
+
+/** The element that holds a dependency's version, which may be a property; undefined if none. */
+function versionElementOf(elements: readonly XmlElement[], name: string) {
+  const [version] = elements
+    .filter((one) => `${textOf(one, "groupId")}:${textOf(one, "artifactId")}` === name)
+    .flatMap((one) => childOf(one, "version") ?? []);
+  const property = /^\$\{(.+)\}$/u.exec(version?.text.trim() ?? "")?.[1];
+  return property ? childOf(childOf(elements.at(-1), "properties"), property) : version;
+}
+
 /** Adds a dependency to pom.xml. Maven has no command for that, and no lockfile. */
 export const packaging: Packaging = {
   manifests: /(?:^|\/)pom\.xml$/u,
   names: /^[\w.-]+:[\w.-]+$/u,
   ecosystem: "maven",
+  registries: registriesOf.maven,
+  inputs: /(?:^|\/)(?:pom\.xml|\.mvn\/extensions\.xml)$|\.gradle(?:\.kts)?$|\.versions\.toml$/u,
+  declared,
   add(tree, { name, version, dev, manifest }) {
     if (version === null) return no(`Maven needs a version for ${name}`);
     const text = readText(tree, manifest) ?? "";
     const [groupId, artifactId] = name.split(":");
-    const project = readXmlDocuments(text, /^/gu)[0]?.find(({ parent }) => parent === null);
+    const elements = elementsOf(text);
+    const stated = versionElementOf(elements, name);
+    if (stated?.end) {
+      const start = text.indexOf(">", stated.start) + 1;
+      return ok({ text: text.slice(0, start) + version + text.slice(stated.end) });
+    }
+    const project = elements.find(({ parent }) => parent === null);
     const list = project?.children.find(
       (one) => one.name === "dependencies" && one.end !== one.start,
     );
     const end = (list ?? project)?.end;
     if (project?.name !== "project" || !end) return no(`${manifest} cannot be read`);
     if (list && text.slice(list.start, end).includes(`<artifactId>${artifactId}<`)) {
-      return no(`${manifest} already has ${name}, and a person has to change its version`);
+      return no(`${manifest} inherits the version of ${name}; name the POM or parent that sets it`);
     }
     const step = /^([ \t]+)<modelVersion/mu.exec(text)?.[1] ?? "  ";
     const inside = (tag: string, lines: readonly string[]): readonly string[] => [

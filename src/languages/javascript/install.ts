@@ -479,14 +479,14 @@ const withoutText = (unused: readonly WorkspacePackage[]): string =>
 export const hasMember = (tree: Tree, folder: string): boolean =>
   workspaceOf(tree)?.members.some((one) => one.folder === `${folder}/`) === true;
 
-const dependencyKinds = [
+export const dependencyKinds = [
   "dependencies",
   "devDependencies",
   "optionalDependencies",
   "peerDependencies",
 ];
 
-const dependenciesOf = (manifest: unknown) =>
+export const dependenciesOf = (manifest: unknown) =>
   dependencyKinds.flatMap((kind) => entriesOf(field(manifest, kind)));
 
 function packageAt(tree: Tree, folder: string): WorkspacePackage {

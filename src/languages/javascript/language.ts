@@ -6,7 +6,8 @@ import { redFlags } from "./red-flags.ts";
 import { examples, javascriptHarness, properties } from "./scripts.ts";
 import { declarations, marking, rules } from "./syntax.ts";
 import { testing } from "./testing.ts";
-import { packaging, starters, style, tooling } from "./tooling.ts";
+import { packaging } from "./packaging.ts";
+import { starters, style, tooling } from "./tooling.ts";
 import { variation } from "./varied-tests.ts";
 
 export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = {

@@ -1,8 +1,7 @@
-// The tools of JavaScript repositories: which runtime installs and tests them, how a package is
-// added, how a new project starts, and which formatters and linters they use.
-import { no, ok } from "../../core/kernel.ts";
+// The tools of JavaScript repositories: which runtime installs and tests them, how a new project
+// starts, and which formatters and linters they use.
 import { junitPath } from "../../core/test-output/junit.ts";
-import { folderPrefixOf, type Tree } from "../../core/tree.ts";
+import type { Tree } from "../../core/tree.ts";
 import {
   entriesOf,
   field,
@@ -10,13 +9,10 @@ import {
   isWorkflowFile,
   readJson,
   readText,
-  shellWord,
   stringsOf,
 } from "../manifests.ts";
-import type { Packaging } from "../packages.ts";
 import { fileLike, type StyleRow } from "../style.ts";
 import {
-  npmRegistryUrl,
   registriesOf,
   type Install,
   type InstallOptions,
@@ -33,11 +29,8 @@ import {
   hasMember,
   localHeaders,
   managerOf,
-  managerSetup,
   planNodeInstalls,
-  workspaceOf,
   yarnPatience,
-  type PackageManager,
 } from "./install.ts";
 import { packageChecksOf, testCandidates } from "./test-commands.ts";
 
@@ -212,64 +205,6 @@ function rangeOf(text: string): string | null {
   const initial = /^lts\/([a-z])/u.exec(text.toLowerCase())?.[1];
   if (initial !== undefined) return String(4 + 2 * initials.indexOf(initial));
   return /^[v^~<>= ]*\d/u.test(text) ? text.replace(/^v/u, "") : null;
-}
-
-// Adds a package with npm, pnpm or Yarn.
-
-/** Puts back the URLs that `managerSetup` changed. */
-const restoreHosts =
-  `awk 'NR == FNR { k = $0; sub("https://registry.yarnpkg.com", ` +
-  `"${npmRegistryUrl}", k); was[k] = $0; ` +
-  "next } { print (($0 in was) ? was[$0] : $0) }' /tmp/old.lock yarn.lock >/tmp/new.lock && " +
-  "cp /tmp/new.lock yarn.lock";
-
-export const packaging: Packaging = {
-  manifests: /(?:^|\/)package\.json$/u,
-  // `user/repo` would be fetched from GitHub.
-  names: /^(?:@[\w.-]+\/)?[\w.-]+$/u,
-  ecosystem: "npm",
-  locked: (name) => [
-    String.raw`[/"]node_modules/${name}": \{\s*"version": "(.+?)"`,
-    String.raw`^  '?/?${name}[@/](\d[\w.+-]*)`,
-    String.raw`^"?${name}@.*:\r?\n  version:? "?([\w.+-]+)`,
-  ],
-  add(tree, wanted) {
-    const folder = folderPrefixOf(wanted.manifest);
-    if (folder !== "" && !workspaceOf(tree)?.members.some((one) => one.folder === folder)) {
-      return no(`${wanted.manifest} is not in a workspace of the top package.json`);
-    }
-    const foreign = [...tree.keys()].find((path) =>
-      /^(?:node_modules\/|\.yarn\/cache\/|\.pnp\.cjs$|(?:bun|deno)\.lockb?$)/u.test(path),
-    );
-    if (foreign) return no(`Quorum cannot update ${foreign}, so a person has to add packages`);
-    const manager = managerOf(tree);
-    const spec = wanted.version === null ? wanted.name : `${wanted.name}@${wanted.version}`;
-    const add = `${addCommand(manager)}${wanted.dev ? " -D" : ""} ${spec}`;
-    const steps = [
-      ...managerSetup(tree, manager),
-      guardGitDependencies,
-      `(cd ${shellWord(`./${folder}`)} && ${add})`,
-    ];
-    const hasUrls = manager.lockfile === "yarn.lock" && !manager.isBerry;
-    return ok({
-      command: (hasUrls ? ["cp yarn.lock /tmp/old.lock", ...steps, restoreHosts] : steps).join(
-        " && ",
-      ),
-      registries: [`${npmRegistryUrl}/`],
-      lockfiles: [manager.lockfile ?? [], "pnpm-workspace.yaml"].flat(),
-    });
-  },
-};
-
-function addCommand({ program, isBerry }: PackageManager): string {
-  if (isBerry) return `${berryProxy} yarn add --mode=update-lockfile`;
-  if (program === "yarn") return "yarn add --ignore-scripts --ignore-workspace-root-check";
-  if (program === "pnpm") {
-    // It refuses to work beside packages that another store provided.
-    const elsewhere = "--config.modules-dir=.unused --config.engine-strict=false";
-    return `pnpm add --lockfile-only --ignore-scripts --ignore-workspace-root-check ${elsewhere}`;
-  }
-  return "npm install --package-lock-only --ignore-scripts --engine-strict=false";
 }
 
 // New TypeScript and JavaScript packages: ES modules for Node.js.

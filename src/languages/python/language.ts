@@ -13,7 +13,8 @@ import {
   rules,
 } from "./syntax.ts";
 import { testing } from "./testing.ts";
-import { caches, packaging, starters, tooling } from "./tooling.ts";
+import { packaging } from "./packaging.ts";
+import { caches, starters, tooling } from "./tooling.ts";
 import { variation } from "./varied-tests.ts";
 
 export const python: LanguageSupport<"python"> = {

@@ -3,7 +3,7 @@ import { no, ok } from "../../core/kernel.ts";
 import { packageText } from "../../core/package-files.ts";
 import type { Tree } from "../../core/tree.ts";
 import { hasFile, readText, shellWord } from "../manifests.ts";
-import type { Packaging } from "../packages.ts";
+import { fromUrl, inOwnFolder, type Dependency, type Packaging } from "../packages.ts";
 import { fileLike, fileWith, type StyleRow } from "../style.ts";
 import {
   registriesOf,
@@ -105,21 +105,53 @@ function testCandidates(tree: Tree): readonly TestCandidate[] {
   );
 }
 
+const gemFile = /(?:^|\/)(?:Gemfile|\.bundle\/config)$|\.gemspec$/u;
+const gemCall = String.raw`\b(?:gem|add_\w*dependency)[ (]+(?:["']|%q<)`;
+
+const codeLines = (tree: Tree, path: string): readonly string[] =>
+  (readText(tree, path) ?? "").match(/^[ \t]*[^#\s].*/gmu) ?? [];
+
+const declared = (tree: Tree, path: string): readonly Dependency[] =>
+  codeLines(tree, path).flatMap((line) => {
+    const name = new RegExp(`${gemCall}([^"'>]+)`, "u").exec(line)?.[1];
+    const from = /\b(?:source|git|github|BUNDLE_MIRROR\w+)\b[\s(:=>]+["']([^"']+)/u.exec(line)?.[1];
+    if (from) return [fromUrl(from, name)];
+    return name && !/\bpath\b[\s:=>]+["']/u.test(line) ? [{ name }] : [];
+  });
+
+const gemHome = "export GEM_HOME=$HOME/.gems";
+
 /** Adds a gem with Bundler. */
 export const packaging: Packaging = {
   manifests: /^Gemfile$/u,
   names: /^[\w.-]+$/u,
   ecosystem: "rubygems",
   locked: (name) => [String.raw`^    ${name} \((\d[\w.]*)`],
+  registries: registriesOf.ruby,
+  inputs: gemFile,
+  declared,
+  locks: /(?:^|\/)Gemfile\.lock$/u,
+  lock: inOwnFolder((tree) => ({
+    command: `${gemHome} && BUNDLE_FROZEN=false bundle lock`,
+    basis: filesLike(tree, gemFile)
+      .sort()
+      .flatMap((path) =>
+        codeLines(tree, path).filter(
+          (line) => path === "Gemfile" || /dependency|\.version\b|\.name\b/u.test(line),
+        ),
+      ),
+  })),
   add(tree, { name, version, dev }) {
-    if (!dev && /^gemspec\b/mu.test(readText(tree, "Gemfile") ?? "")) {
+    const text = readText(tree, "Gemfile") ?? "";
+    const versions = String.raw`(?:, *["'][\d<>=~!][^"']*["'])*`;
+    const old = new RegExp(`(${gemCall}${name.replaceAll(".", "[.]")}(["']))${versions}`, "gu");
+    if (version && text.match(old)) return ok({ text: text.replace(old, `$1, $2${version}$2`) });
+    if (!dev && /^gemspec\b/mu.test(text)) {
       return no("a gem's own dependencies belong in its gemspec, where a person has to add them");
     }
     const options = (version ? ` --version ${version}` : "") + (dev ? " --group test" : "");
     return ok({
-      command:
-        "export GEM_HOME=$HOME/.gems && " +
-        `bundle add ${name} --skip-install${options} && bundle lock`,
+      command: `${gemHome} && bundle add ${name} --skip-install${options} && bundle lock`,
       lockfiles: hasFile(tree, "Gemfile.lock") ? ["Gemfile.lock"] : [],
     });
   },

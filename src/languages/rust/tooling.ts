@@ -1,7 +1,8 @@
 // How Cargo packages and workspaces are installed, tested, formatted and set up.
 import { no, ok } from "../../core/kernel.ts";
-import type { Tree } from "../../core/tree.ts";
+import { hasFolder, type Tree } from "../../core/tree.ts";
 import {
+  entriesOf,
   field,
   hasFile,
   pathFrom,
@@ -10,7 +11,15 @@ import {
   shellWord,
   stringsOf,
 } from "../manifests.ts";
-import { filesAbove, lockedInToml, type Packaging } from "../packages.ts";
+import {
+  filesAbove,
+  inOwnFolder,
+  lockedInToml,
+  urlsIn,
+  withTomlVersion,
+  type Dependency,
+  type Packaging,
+} from "../packages.ts";
 import { fileLike, fileWith, usedTools, type StyleRow } from "../style.ts";
 import { helperNode } from "../supervisor.ts";
 import { foldersWith, type BuildCache } from "../testing.ts";
@@ -144,22 +153,83 @@ export function caches(tree: Tree): readonly BuildCache[] {
   ];
 }
 
+const fittingVersions = "export CARGO_RESOLVER_INCOMPATIBLE_RUST_VERSIONS=fallback";
+
+function dependenciesIn(own: unknown) {
+  const targets = entriesOf(field(own, "target")).map(([, table]) => table);
+  return [own, field(own, "workspace"), ...targets].flatMap((table) =>
+    entriesOf(table).flatMap(([key, list]) =>
+      key.endsWith("dependencies") ? entriesOf(list) : [],
+    ),
+  );
+}
+
+function declared(tree: Tree, path: string): readonly Dependency[] {
+  const own = readToml(tree, path);
+  const patches = [field(own, "patch"), field(own, "replace")];
+  const listed = dependenciesIn(own);
+  const isElsewhere = (spec: unknown) =>
+    ["path", "workspace", "git"].some((key) => field(spec, key));
+  return [
+    ...listed.flatMap(([name, spec]) =>
+      isElsewhere(spec) ? [] : { name: stringsOf(field(spec, "package"))[0] ?? name },
+    ),
+    ...urlsIn(JSON.stringify(path.endsWith(manifest) ? [listed, patches] : own)),
+  ];
+}
+
+/** What Cargo.lock records of a manifest. Features turn on optional dependencies of others. */
+const lockedPartsOf = (own: unknown) => [
+  dependenciesIn(own),
+  ["package.name", "package.version", "workspace.members", "workspace.package.version"]
+    .concat("features", "patch", "replace")
+    .map((keys) => field(own, ...keys.split("."))),
+];
+
+/** Cargo raises format 3 to 4, which differs only in how it escapes the URLs of Git. */
+const inOldFormat = (text: string, old: string): string =>
+  /^version = 3$/mu.test(old)
+    ? text
+        .replace(/^version = 4$/mu, "version = 3")
+        .replace(/"git\+.*/gu, (url) => decodeURIComponent(url))
+    : text;
+
 /** Adds a crate with `cargo add`. */
 export const packaging: Packaging = {
   manifests: /(?:^|\/)Cargo\.toml$/u,
   names: /^[\w-]+$/u,
   ecosystem: "rust",
+  registries: registriesOf.cargo,
   locked: lockedInToml,
+  inputs: /(?:^|\/)(?:Cargo\.toml|\.cargo\/config(?:\.toml)?)$/u,
+  declared,
+  locks: /(?:^|\/)Cargo\.lock$/u,
+  lock: inOwnFolder((tree) =>
+    hasFile(tree, manifest) && !hasFolder(tree, "vendor")
+      ? {
+          command: `${fittingVersions} && cargo update --workspace`,
+          finish: inOldFormat,
+          basis: foldersWith(tree, /^Cargo\.toml$/u)
+            .toSorted()
+            .map((folder) => lockedPartsOf(readToml(tree, folder + manifest))),
+        }
+      : null,
+  ),
   add(tree, wanted) {
     const { name, version, dev, manifest } = wanted;
-    if (field(readToml(tree, manifest), "package") === undefined) {
+    const text = version && withTomlVersion(readText(tree, manifest) ?? "", name, version);
+    if (text) return ok({ text });
+    const own = readToml(tree, manifest);
+    if (dependenciesIn(own).some(([one, spec]) => one === name && field(spec, "workspace")))
+      return no(`the version of ${name} stands in the workspace's manifest; name that`);
+    if (field(own, "package") === undefined) {
       return no(`${manifest} has no [package]; name the manifest of a member`);
     }
     const at = `--manifest-path ${shellWord(manifest)}`;
     const spec = version === null ? name : `${name}@${version}`;
     return ok({
       command:
-        "export CARGO_RESOLVER_INCOMPATIBLE_RUST_VERSIONS=fallback && " +
+        `${fittingVersions} && ` +
         `cargo add ${at}${dev ? " --dev" : ""} ${spec} && cargo fetch ${at}`,
       lockfiles: filesAbove(tree, wanted, /^Cargo\.lock$/u),
     });

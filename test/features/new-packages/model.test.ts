@@ -46,7 +46,11 @@ it.each([
   ["a in Cargo.toml", {}, "does not exist"],
   ["a:b 1 in build.gradle", { "build.gradle": "" }, "a person has to"],
   ["a:b in pom.xml", { "pom.xml": "" }, "needs a version"],
-  ["a in requirements.txt", { "requirements.txt": "b==1 --hash=x" }, "is generated"],
+  [
+    "a in requirements.txt",
+    { "requirements.txt": "#    pip-compile\n", "requirements.in": "" },
+    "name requirements.in",
+  ],
   ["a.test/b in go.mod", { "go.mod": "", "vendor/modules.txt": "" }, "cannot update vendor"],
   ["a in Gemfile", { Gemfile: "gemspec" }, "gemspec"],
 ])("says why %s cannot be added to %j", (line, files, reason) => {
@@ -68,6 +72,26 @@ function edited(line: string, text: string) {
 it("adds a requirement, or changes only its version", () => {
   expect(edited("a 2 in requirements.txt", "ab")).toBe("ab\na==2\n");
   expect(edited("a-b 2 in requirements.txt", "A_B[c] >= 1 # why\n")).toBe("A_B[c]==2 # why\n");
+});
+
+it.each([
+  [
+    "pyproject.toml",
+    `[project]\nkeywords = ["a"]\n[dependency-groups]\nx = ['a[b]@@; os_name=="c"', "ab"]`,
+    [" >= 1, <2", "==2"],
+  ],
+  ["pyproject.toml", '[tool.poetry.group.x.dependencies]\na = { version = "@@" }', ["^1", "2"]],
+  ["Cargo.toml", '[features]\na = "1"\n[workspace.dependencies.a]\nversion = "@@"', ["1", "2"]],
+  ["Gemfile", 'gem "a", @@, require: false\ngem "ab"', ['"~> 1", ">= 1.2"', '"2"']],
+  [
+    "pom.xml",
+    "<project><properties><v>@@</v></properties><dependency><groupId>g</groupId>" +
+      "<artifactId>a</artifactId><version>${v}</version></dependency></project>",
+    ["1", "2"],
+  ],
+])("upgrades a package where %s has it", (manifest, text, versions) => {
+  const [old = "", now] = versions.map((version) => text.replace("@@", version));
+  expect(edited(`${manifest === "pom.xml" ? "g:" : ""}a 2 in ${manifest}`, old)).toBe(now);
 });
 
 it.each(["", "<dependencies></dependencies>"])("adds to the POM's own list: %j", (own) => {

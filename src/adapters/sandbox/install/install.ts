@@ -178,7 +178,8 @@ export async function runOnline(
   );
   // Package managers succeed without optional packages that they cannot reach, and lock the rest.
   const hasSucceeded = outcome.kind === "finished" && outcome.code === 0 && !hasOutage(problems);
-  if (hasSucceeded && !job.workspace) return outcome;
+  if (hasSucceeded && !job.workspace)
+    return { ...outcome, output: withoutMirrors(outcome.output, routes, job.tree) };
   const wanted = { registries: job.registries ?? [] };
   const because = describeProblems(wanted, problems, workshop.settings).join(" ");
   if (because === "") return outcome;
@@ -186,4 +187,15 @@ export async function runOnline(
   if (job.workspace && "output" in outcome)
     return { ...outcome, output: `${outcome.output}\n[${because}]` };
   return { kind: "unavailable", because, lasting: !hasOutage(problems) };
+}
+
+/** A mirror may put its own address into a lockfile. That stays only if the repository uses it. */
+function withoutMirrors(output: string, routes: readonly Route[], tree: Tree): string {
+  const isUsed = (url: string) =>
+    [...tree.values()].some(({ content }) => typeof content === "string" && content.includes(url));
+  return routes
+    .filter(
+      ({ url, upstream }) => url !== upstream && output.includes(upstream) && !isUsed(upstream),
+    )
+    .reduce((text, { url, upstream }) => text.replaceAll(upstream, url), output);
 }
