@@ -88,7 +88,12 @@ export function actorOf(caller: Caller): Actor {
       return { user: caller.user, app: null };
     case "installation": {
       const { installation, workflow } = caller.token;
-      return { user: installation.app.bot, app: installation.app, ...(workflow && { workflow }) };
+      return {
+        user: installation.app.bot,
+        app: installation.app,
+        permissions: caller.token.permissions,
+        ...(workflow && { workflow }),
+      };
     }
     case "app":
     case "nobody":

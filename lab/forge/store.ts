@@ -65,6 +65,8 @@ export interface Actor {
   readonly app: App | null;
   /** Acts with the token of a workflow's job. */
   readonly workflow?: true;
+  /** Those of an installation's token, which may be fewer than the installation has. */
+  readonly permissions?: Permissions;
 }
 
 export interface Label {

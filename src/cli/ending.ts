@@ -33,6 +33,7 @@ import {
 } from "../core/report/budget.ts";
 import { whyInapplicable } from "../core/report/command-replies.ts";
 import { draftText, pushedText, undeliveredText } from "../core/report/delivery.ts";
+import { protectedText } from "../core/report/diffs.ts";
 import { doubtsText } from "../core/report/doubts.ts";
 import { fullEvidence } from "../core/report/full-evidence.ts";
 import { headlineOf, statusLine, waitsBelow } from "../core/report/headline.ts";
@@ -69,6 +70,7 @@ const unitsMax = 10;
 export function endingText(run: Run, place: LocalRunPlace): string {
   const { folder } = place;
   const notes = [
+    ...protectedText(run),
     ...reviewNotesText(run),
     ...rearrangementLines(run, inTerminal),
     ...withheldText(run),
@@ -337,6 +339,8 @@ export interface AwaitedReview {
   readonly name: string;
   readonly pull: number;
   readonly head: Sha;
+  /** The commit that it is built on. */
+  readonly onto: Sha;
   /** The commits to compare, for `git diff`. */
   readonly range: string;
   /** The unit and every reason why it needs a person. */
@@ -357,7 +361,9 @@ function finalReviewOf(run: Run): readonly AwaitedReview[] {
   const name = doubts.length === 1 ? doubts[0].unit : finalReviewName;
   const range = `${shortSha(started.base.head)}..${shortSha(branch.head)}`;
   const text = `Before you merge it, the change needs your review:\n${doubtsText(doubts)}`;
-  return [{ name, pull, head: branch.head, range, text, subject: branch.head }];
+  return [
+    { name, pull, head: branch.head, onto: started.base.head, range, text, subject: branch.head },
+  ];
 }
 
 /** The approving reviews that a local run, its units and those of its child runs need. */
@@ -392,7 +398,9 @@ export function awaitedReviewsOf(
       manual ? head : (phase.won?.key ?? head),
       reasons,
     ]);
-    return [{ name, pull, head, range: `${shortSha(onto)}..${shortSha(head)}`, text, subject }];
+    return [
+      { name, pull, head, onto, range: `${shortSha(onto)}..${shortSha(head)}`, text, subject },
+    ];
   });
 }
 

@@ -60,6 +60,9 @@ import { awaitIdle, isIdle, openQuestion, resumeLocalRun, type Person } from "./
 import { openReviews } from "./terminal-questions.ts";
 import { asInvoked } from "./terminal.ts";
 import { Refusal } from "./verb.ts";
+import { protectedText } from "../core/report/diffs.ts";
+import { mayChangeProtected, withProtectedFiles } from "../engine/actions/shown-diffs.ts";
+import { plannedFilesText } from "../core/report/planned-files.ts";
 
 export interface LocalWork extends LocalSettings, Person {
   readonly issue: { readonly title: string; readonly body: string };
@@ -133,13 +136,20 @@ export async function workLocally(work: LocalWork, host: LocalHost) {
       const idle = await resumeLocalRun(app, known, folder, work);
       if (idle) ended.onIdle(idle);
     }
+    const diffs = openDiffs(host, read);
     const run = await progress.during(
       () => statusOf(app.engine),
-      () => ended.last(app, work),
+      () => ended.last(app, work, diffs.ofReview),
     );
     const question = openQuestion(app, run)?.question ?? null;
     const children = app.engine.live().filter(({ started }) => started.parent);
-    return { run, question, reviews: app.reviews.waiting(run), children, close };
+    // The ending of a finished run leads with the same diff.
+    const waiting = await Promise.all(
+      app.reviews
+        .waiting(run)
+        .map(async (one) => (run.phase.kind === "done" ? one : await diffs.ofReview(run, one))),
+    );
+    return { run: await diffs.ofResult(run), question, reviews: waiting, children, close };
   } catch (error) {
     const unfinished = stop.aborted && work.onInterrupt ? app.engine.live() : [];
     const delivered = Promise.all(unfinished.map((one) => withDraft(one, host))).then(
@@ -151,6 +161,22 @@ export async function workLocally(work: LocalWork, host: LocalHost) {
   } finally {
     stop.removeEventListener("abort", interrupt);
   }
+}
+
+/** Adds the diffs of protected files to what the person reads. */
+function openDiffs(host: LocalHost, read: (id: RunId) => Run | null) {
+  const context = { trees: openTrees(host), runs: { read } };
+  return {
+    async ofReview(run: Run, review: AwaitedReview): Promise<AwaitedReview> {
+      const shown = await withProtectedFiles(review.onto, review.head, { ...context, run });
+      return { ...review, text: [...protectedText(shown), review.text].join("\n") };
+    },
+    async ofResult(run: Run): Promise<Run> {
+      const [{ base }, { head }] = [run.started, run.branch];
+      const isDone = run.phase.kind === "done" && head !== null && mayChangeProtected(run);
+      return isDone ? await withProtectedFiles(base.head, head, { ...context, run }) : run;
+    },
+  };
 }
 
 const depthOf = ({ started }: Run): number => started.parent?.depth ?? 0;
@@ -193,7 +219,9 @@ function makeEventPrinter(work: LocalWork, host: LocalHost, onIdle: (run: Run) =
     const lines = found
       ? findingLines(found)
       : [lineOf(event, run, host), ...overviewLines(event, run)];
-    for (const line of [...lines, ...materialLines(run), ...(isWhole ? estimateLines(run) : [])]) {
+    const plan = isWhole ? estimateLines(run) : [];
+    const files = event.kind === "decided" && event.unit === null ? plannedFilesText(run) : [];
+    for (const line of [...lines, ...materialLines(run), ...plan, ...files]) {
       if (line === null || said.has(line)) continue;
       said.add(line);
       work.say(line);
@@ -306,6 +334,7 @@ export function gitHost(
         ...chosen,
         mode: "auto",
         ciRoute: "none",
+        pushesWorkflows: true,
         ...(notes.length > 0 && { notes }),
         ...(await readHistoryTerms(repository, base.value, null)),
         ...runs.terms(chosen.config),

@@ -183,15 +183,17 @@ async function decideProject(app: LocalApp, run: Run, { approve, reject }: Packa
   return true;
 }
 
+type WithDiff = (run: Run, review: AwaitedReview) => Promise<AwaitedReview>;
+
 /** Asks for the approval of a new project or of a unit. Returns whether one was given. */
-async function askForApproval(app: LocalApp, run: Run, { approves }: Person): Promise<boolean> {
+async function askForApproval(app: LocalApp, run: Run, { approves }: Person, withDiff: WithDiff) {
   if (awaitsProjectApproval(run)) {
     const names = projectNames(run);
     if (!(await approves?.(projectText(run), names.join()))) return false;
     return decideProject(app, run, { approve: names, reject: null });
   }
   for (const review of app.reviews.waiting(run)) {
-    if (!(await approves?.(review.text, review.name, review))) continue;
+    if (!(await approves?.((await withDiff(run, review)).text, review.name, review))) continue;
     app.reviews.approve(review);
     return true;
   }
@@ -291,14 +293,14 @@ export function awaitIdle() {
     onIdle: (run: Run): void => next.resolve(run),
     fail: failed.reject,
     /** Resolves once the run is idle and nobody answers a question. */
-    async last(app: LocalApp, person: Person): Promise<Run> {
+    async last(app: LocalApp, person: Person, withDiff: WithDiff): Promise<Run> {
       const { ask, confirm, acts } = person;
       for (;;) {
         const run = await orFail(next.promise);
         if (
           app.reviews.renew(run) ||
           (await acts?.(run)) ||
-          ((await orFail(askForApproval(app, run, person))) && !isOver(run))
+          ((await orFail(askForApproval(app, run, person, withDiff))) && !isOver(run))
         ) {
           next = Promise.withResolvers<Run>();
           continue;

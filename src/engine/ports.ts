@@ -449,6 +449,8 @@ export interface Repository {
    * has under that name. @returns their addresses, in their order.
    */
   keepPictures?(name: string, pictures: readonly Image[]): Promise<readonly PictureAddress[]>;
+  /** The same for a patch, as `refs/quorum/patches/NAME`. @returns the address of its page. */
+  keepPatch?(name: string, patch: string): Promise<string>;
   /** The worst first. Absent where there is no advisory database. */
   readonly advisories?: (query: AdvisoryQuery) => Promise<readonly Advisory[]>;
 }

@@ -7,6 +7,7 @@ import { until } from "../until.ts";
 import { json, manifest, startChore, testOf, tiny, type Chore } from "./chores.ts";
 import { rounding } from "./scripted.ts";
 import { name, tearDown } from "./stage.ts";
+import { states } from "./status.ts";
 
 afterEach(tearDown);
 
@@ -175,5 +176,39 @@ describe.runIf(isolates)("a chore", () => {
     const s = await startChore({ asks: "Remove near.", hasPackage: true, change });
     await expect(s.gated()).rejects.toThrow(/tests/u);
     expect(s.shown("code")).toContain("Existing tests fail");
+  });
+});
+
+describe.runIf(isolates)("a change that reaches no branch", () => {
+  it("comes as a patch where the issue asks only for a step of a workflow", async () => {
+    const path = ".github/workflows/ci.yml";
+    const s = await startChore({
+      asks: "Add a step to the workflow.",
+      files: { ...tiny, [path]: workflow },
+      change: { [path]: `${workflow}      - run: npm start\n` },
+    });
+    expect(await s.told(s.issue, states.needsPerson)).toMatch(/git apply[^]*\+ +- run: npm start/u);
+    expect(await s.pulls()).toEqual([]);
+  });
+
+  it("leaves the issue open where it asks for other code owners too", async () => {
+    const change = { ...chores["an npm script"]?.change, CODEOWNERS: "* @ann\n" };
+    const s = await startChore({ asks: "Add a script start, and an owner.", change });
+    const { conclusion, body } = await s.gated();
+    expect([conclusion, body]).toEqual(["action_required", expect.stringContaining("+* @ann")]);
+    expect(body).not.toContain("Fixes");
+  });
+
+  it("is linked whole, with its red flag, where that refuses a long answer", async () => {
+    const long = `${"// A line of the work.\n".repeat(2000)}debugger;\n`;
+    const change = { ...chores["an npm script"]?.change, "src/long.js": long };
+    const s = await startChore({ asks: "Add a script start.", change });
+    const status = await s.told(s.issue, states.needsPerson);
+    const [, commit] = /`breakpoint` refused[^]*\/blob\/(\w+)\/change\.patch/u.exec(status) ?? [];
+    const show = ["-C", s.forge.repositoryDir(name), "show", `${commit}:change.patch`];
+    expect(String(execFileSync("git", show))).toMatch(
+      /"start"[^]*\+debugger;|\+debugger;[^]*"start"/u,
+    );
+    expect([status.includes("`test:`"), await s.pulls()]).toEqual([false, []]);
   });
 });

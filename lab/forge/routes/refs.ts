@@ -36,12 +36,8 @@ const workflowsAt = async (dir: string, commit: string): Promise<readonly string
  * the same path and contents. Source: GitHub docs, "Scopes for OAuth apps", `workflow`.
  */
 async function checkWorkflows(scene: Scene, before: string | null, after: string): Promise<void> {
-  const { repository, actor, world } = scene;
-  if (actor.app === null) return;
-  const granted = [...world.store.installations.values()].find(
-    (one) => one.app === actor.app && one.repositories.has(repository),
-  );
-  if (granted?.permissions["workflows"] === "write") return;
+  const { repository, actor } = scene;
+  if (actor.app === null || actor.permissions?.["workflows"] === "write") return;
   const { dir, defaultBranch } = repository;
   const from = before ?? (await readBranch(dir, defaultBranch));
   const touches = ({ path }: { path: string }) => path.startsWith(".github/workflows/");

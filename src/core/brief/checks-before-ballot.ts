@@ -55,6 +55,8 @@ export interface BriefBounds {
   /** A sandbox can run the generator of a unit. */
   readonly runsCommands?: boolean;
   mayWrite(path: string): boolean;
+  /** Its change is handed over as a patch. */
+  readonly isLeftToPerson?: (path: string) => boolean;
   isTest(path: string): boolean;
 }
 
@@ -111,6 +113,12 @@ function unitMistakes(
     [isChild(unit) && !parts, "it cannot be a `part:` here; split it into units"],
     [isChild(unit) && unit.requirements.length === 0, "a part needs a requirement"],
     [!isChild(unit) && files === 0 && !unit.onlyTests, "it needs `files:`"],
+    [
+      earlier.length > 0 &&
+        paths.length > 0 &&
+        paths.every((path) => bounds.isLeftToPerson?.(path)),
+      "it has nothing that Quorum may push, so name its files in another unit",
+    ],
     [unit.generate !== undefined && !bounds.runsCommands, "no `generate:` can be run here"],
     [
       [unit.generate, unit.test].some((one = "") => one.length > commandCharsMax),

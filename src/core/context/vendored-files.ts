@@ -1,10 +1,12 @@
 // Tells a repository's own source from vendored, generated and auxiliary files.
 import { supportedLanguages } from "../../languages/table.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
-import type { Tree } from "../tree.ts";
+import { fileNameOf, type Tree } from "../tree.ts";
 
 const vendored = new Set(["node_modules", "vendor", "third_party", "dist", "build", "out"]);
 const locks = new Set(supportedLanguages.flatMap(({ navigation }) => navigation.lockfiles ?? []));
+
+export const isLockfile = (path: string): boolean => locks.has(fileNameOf(path).toLowerCase());
 
 /** True for what was copied, generated or built: it is known by its path alone. */
 export const isVendored = memoizeByText((path): boolean => {

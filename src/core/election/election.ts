@@ -172,6 +172,8 @@ export interface SpoiledAnswer {
   readonly cause: string;
   /** The diff of its last answer that applied. */
   readonly draft?: string;
+  /** `flag` refused it, and `draft` is the whole answer as a patch that applies. */
+  readonly isRefused?: true;
   /** Its last answer that was tried, or only its code if a red flag refused its tests. */
   readonly lastTry?: FailedTry;
   /** Of the last examiner: a solution that has now passed its postponed try. */
@@ -425,6 +427,8 @@ export interface BlockedElection {
   readonly question: Question | null;
   /** The diff of the best answer. */
   readonly draft: string | null;
+  /** The flag that kept that answer from being tried, if that is the cause. */
+  readonly refusedBy?: string;
   readonly among?: QuestionRow;
   /** Neither another answer nor a new brief can help. */
   readonly blamesEnvironment?: true;

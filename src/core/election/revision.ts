@@ -87,6 +87,6 @@ export function unchangedWinner(revision: Revision, answered: Winner): Winner | 
   if (pathsChanged(won, answered).length > 0) return null;
   if (purpose === "inspect") return answered;
   return notes && remarkKeys?.every((key) => notes.code?.[key])
-    ? { ...(won ?? answered), notes }
+    ? { ...(won ?? answered), notes, ...definedFields({ withheld: answered.withheld }) }
     : null;
 }

@@ -61,6 +61,9 @@ const versionsMax = 5;
 /** The flag of a solver who was stopped, so that the budget would last for another's solution. */
 export const leftOutFlag = "budget";
 
+/** The flag of an answer all of whose edits are left to a person. No other answer can do more. */
+export const withheldFlag = "withheld";
+
 export const isLeftOut = ({ answer }: Pick<DrawnSample, "answer">): boolean =>
   answer.kind === "spoiled" && answer.flag === leftOutFlag;
 
@@ -93,7 +96,10 @@ export function drawSolutions(
 
     const standing = standingOfTally(tallyOf(election, samples, rules), rules.rule);
     const isOutOfMoney = solutions.length > 0 && samples.some(isLeftOut);
-    if (standing.kind !== "open" || isOutOfMoney || commonCause(samples).times >= failuresMax) {
+    const isHopeless =
+      commonCause(samples).times >= failuresMax ||
+      samples.some(({ answer }) => answer.kind === "spoiled" && answer.flag === withheldFlag);
+    if (standing.kind !== "open" || isOutOfMoney || isHopeless) {
       return solutions.length > 0
         ? solutionsSoFar(election, rules, standing)
         : blockUnsolved(samples);
@@ -179,10 +185,15 @@ function blockUnsolved(samples: readonly DrawnSample[]): BlockedElection {
   const { cause, times } = commonCause(samples);
   if (times === 0) return blockElection("the limits under `vote` leave too few votes to decide");
   const answers = samples.map(({ answer }) => answer);
-  return blockElection(
+  const refused = answers.flatMap((one) => (one.kind === "spoiled" && one.isRefused ? one : []));
+  const whole = refused.find(({ flag }) => flag === withheldFlag);
+  if (whole) return { ...blockElection(whole.cause, whole.draft), refusedBy: withheldFlag };
+  const typical = refused.find((one) => one.cause === cause);
+  const blocked = blockElection(
     // `readableCause` matches these words.
     `${times} of ${samples.length} answers failed because ${cause}`,
-    answers.flatMap((answer) => ("draft" in answer ? answer.draft : []))[0],
+    typical?.draft ?? answers.flatMap((answer) => ("draft" in answer ? answer.draft : []))[0],
     contractQuestion(answers, cause, false),
   );
+  return { ...blocked, ...(typical && { refusedBy: typical.flag }) };
 }

@@ -1,18 +1,18 @@
 // What people read about code that waits for their approval before it is pushed.
-import { writeEdits } from "../patch/format.ts";
+import { diffBlocks, pathList, unpushedPlace } from "../report/diffs.ts";
 import { lineBullet, meaningOf } from "../report/doubts.ts";
-import { code, fenced, fitLines, folded } from "../report/markdown.ts";
+import { code, fitLines } from "../report/markdown.ts";
 import { heldBackResults, isTestedEnough } from "../run/delivery.ts";
 import { liveChildren, type Run } from "../run/state.ts";
 import { ciWithSecretsOf, heldPushOf, heldPushOfUnit, type HeldPush } from "./run.ts";
 
 /** Those of the run's units, and of its draft. */
-function heldPushesOf(run: Run): readonly HeldPush[] {
+export function heldPushesOf(run: Run): readonly HeldPush[] {
   const all = [
     ...run.active.map((i) => heldPushOfUnit(run, i)),
     ...heldBackResults(run)
       .filter((one) => isTestedEnough(run, one))
-      .map((one) => heldPushOf(run, one, run.units[one.unit ?? -1])),
+      .map((one) => heldPushOf(run, one, one.unit)),
   ];
   return [...new Map(all.flatMap((one) => (one ? [[one.name, one] as const] : []))).values()];
 }
@@ -39,41 +39,39 @@ export function pushApprovalProblem(run: Run, names: readonly string[]): string 
     : `flagged code is approved by its name. Read it, then comment ${commands}.`;
 }
 
-const [shownMax, editsCharsMax] = [2, 5000];
+/** What a unit's status says of it. */
+export const heldPushWords = ({ flags, ciFiles }: HeldPush): string =>
+  flags[0]
+    ? `has a red flag (${flags.join(", ")}), and CI would run it beside secrets`
+    : `changes ${ciFiles.slice(0, 3).join(", ")}, which CI would run beside secrets`;
 
-/** The blocks of the status comment. */
-export function heldPushBlocks(run: Run): readonly string[] {
-  const workflows = ciWithSecretsOf(run.started)
-    .slice(0, 5)
-    .map((one) => code(one));
-  return heldPushesOf(run)
-    .slice(0, shownMax)
-    .flatMap((held) => {
-      const flags = held.flags.flatMap((id) => [
-        meaningOf(id) ?? `- ${code(id)}`,
-        ...held.lines.filter((line) => line.id === id).map((line) => lineBullet(line, code)),
-      ]);
-      const ask =
-        run.phase.kind === "failed" ? "" : ` To allow that, comment ${commandFor(held.name)}.`;
-      return [
-        "**Flagged code is not pushed.** " +
-          `CI would run it beside the secrets of ${workflows.join(", ")}.${ask}`,
-        fitLines(flags, 2500).join("\n"),
-        folded("Its edits, the flagged files first", fenced(editsText(held), editsCharsMax)),
-      ];
-    });
+/** The blocks of the status comment. @param bytesMax for the diffs of each push. */
+export function heldPushBlocks(run: Run, bytesMax: number): readonly string[] {
+  return heldPushesOf(run).flatMap((held) => {
+    const flags = held.flags.flatMap((id) => [
+      meaningOf(id) ?? `- ${code(id)}`,
+      ...held.lines.filter((line) => line.id === id).map((line) => lineBullet(line, code)),
+    ]);
+    const danger = held.ciFiles[0]
+      ? `It changes ${pathList(held.ciFiles)}, which can reach the secrets of your CI.`
+      : `CI would run it beside the secrets of ${pathList(ciWithSecretsOf(run))}.`;
+    const ask =
+      run.phase.kind === "failed" ? "" : ` To allow that, comment ${commandFor(held.name)}.`;
+    return [
+      `**Flagged code is not pushed.** ${danger}${ask}`,
+      ...(flags[0] ? [fitLines(flags, 2500).join("\n")] : []),
+      ...changeBlocks(run, held, bytesMax),
+    ];
+  });
 }
 
-/** A file is left out if a flagged line of it is not shown, because that may hold a secret. */
-function editsText({ edits, lines }: HeldPush): string {
-  const linesOf = (path: string) => lines.filter((line) => line.path === path);
-  return edits
-    .toSorted((a, b) => linesOf(b.path).length - linesOf(a.path).length)
-    .map((edit) => {
-      if (linesOf(edit.path).some(({ line, text }) => line && !text))
-        return `@@ ${edit.path} is not shown, because it may hold a secret`;
-      if (edit.kind !== "put") return writeEdits([edit]);
-      return `@@ ${edit.path}\n${typeof edit.content === "string" ? edit.content : "(binary)"}`;
-    })
-    .join("\n");
+function changeBlocks({ shown }: Run, { name }: HeldPush, bytesMax: number): readonly string[] {
+  const { files, url } = shown?.unpushed?.get(name) ?? {};
+  if (!files) return ["Read its diff first. The status comment shows it, unless that is paused."];
+  if (!files[0]) return ["**Its diff cannot be shown,** because its edits no longer apply."];
+  const secret = files.filter(({ diff }) => diff === null).map(({ path }) => path);
+  return [
+    ...(secret[0] ? [`${pathList(secret)} is not shown, because it may hold a secret.`] : []),
+    ...diffBlocks(files, bytesMax, unpushedPlace(url)),
+  ];
 }

@@ -1,5 +1,4 @@
-// Compares and merges texts by lines, and writes a change as a unified diff for models and people
-// to read. Such a diff is never applied.
+// Compares and merges texts by lines, and writes a change as a unified diff, to read or to apply.
 import { diffArrays } from "diff";
 import { isReencoded } from "../text/file-content.ts";
 import { isSameEntry, type Change, type Entry, type Tree } from "../tree.ts";
@@ -83,8 +82,15 @@ const contextChars = 80;
  * Lines of over 400 characters are shortened around their difference.
  */
 export function diffOf(tree: Tree, changes: readonly Change[]): string {
-  return changes.flatMap((change) => fileDiff(tree, change)).join("\n");
+  return changes.flatMap((change) => fileDiff(tree, change, rowText)).join("\n");
 }
+
+/** The same with every line as it is, so that `git apply` takes it. Binary files are only named. */
+export const exactDiffOf = (tree: Tree, changes: readonly Change[]): string =>
+  changes.flatMap((change) => fileDiff(tree, change, exactRowText)).join("\n");
+
+const exactRowText = ({ sign, text }: DiffRow): string =>
+  sign + (text.endsWith("\n") ? text.slice(0, -1) : `${text}\n\\ No newline at end of file`);
 
 /** Added plus removed lines, as `git diff --numstat` counts them; binary files have none. */
 export function changedLines(tree: Tree, changes: readonly Change[]): number {
@@ -99,7 +105,7 @@ function rowsOf(tree: Tree, { path, entry }: Change): readonly DiffRow[] | null 
   return compareLines(linesOf(old), linesOf(now));
 }
 
-function fileDiff(tree: Tree, change: Change): readonly string[] {
+function fileDiff(tree: Tree, change: Change, show: typeof rowText): readonly string[] {
   const { path, entry } = change;
   const old = tree.get(path);
   if (isSameEntry(old, entry ?? undefined)) return [];
@@ -114,7 +120,7 @@ function fileDiff(tree: Tree, change: Change): readonly string[] {
     ...head,
     `--- ${old ? `a/${path}` : "/dev/null"}`,
     `+++ ${entry ? `b/${path}` : "/dev/null"}`,
-    ...hunkLines(rows),
+    ...hunkLines(rows, show),
   ];
 }
 
@@ -129,7 +135,7 @@ const encodingLines = (old: Entry | undefined, now: Entry | null): readonly stri
     ? [`old encoding ${old.encoding ?? "utf-8"}`, `new encoding ${now.encoding ?? "utf-8"}`]
     : [];
 
-function hunkLines(rows: readonly DiffRow[]): readonly string[] {
+function hunkLines(rows: readonly DiffRow[], show: typeof rowText): readonly string[] {
   const spans: { start: number; end: number }[] = [];
   for (const [n, { sign }] of rows.entries()) {
     if (sign === " ") continue;
@@ -144,7 +150,7 @@ function hunkLines(rows: readonly DiffRow[]): readonly string[] {
         some.filter(({ sign }) => sign !== without).length;
       return `${count(rows.slice(0, start)) + Math.min(1, count(own))},${count(own)}`;
     };
-    return [`@@ -${range("+")} +${range("-")} @@`, ...own.map(rowText)];
+    return [`@@ -${range("+")} +${range("-")} @@`, ...own.map(show)];
   });
 }
 
@@ -192,18 +198,15 @@ interface Hunk {
 
 /**
  * A three-way merge by lines. As in Git, changes that touch each other conflict.
- * @param mayTouch they conflict only where they overlap, or begin at the same line. `node-diff3`
- * cannot do that, so with it a withheld patch would undo an edit of the neighbouring line.
  * @returns the merged text, which has `theirs` wherever the two conflict.
  */
-export function mergeText(common: string, ours: string, theirs: string, mayTouch = false) {
+export function mergeText(common: string, ours: string, theirs: string) {
   const lines = linesOf(common);
   const hunks = [...hunksOf(common, ours, true), ...hunksOf(common, theirs, false)];
   const groups: { start: number; end: number; hunks: Hunk[] }[] = [];
   for (const hunk of hunks.toSorted((a, b) => a.start - b.start)) {
     const last = groups.at(-1);
-    const onlyTouches = hunk.start === last?.end && hunk.start > last.start;
-    if (last && hunk.start <= last.end && !(mayTouch && onlyTouches)) {
+    if (last && hunk.start <= last.end) {
       last.end = Math.max(last.end, hunk.end);
       last.hunks.push(hunk);
     } else groups.push({ start: hunk.start, end: hunk.end, hunks: [hunk] });

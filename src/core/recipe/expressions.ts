@@ -8,6 +8,7 @@ export interface ExpressionContexts {
   readonly matrix?: object;
   readonly env?: Readonly<Record<string, string>>;
   readonly job?: { readonly services: object };
+  readonly github?: Readonly<Record<string, string>>;
 }
 
 const runner = { os: "Linux", arch: "X64" };
@@ -22,7 +23,7 @@ function evaluate(expression: string, contexts: ExpressionContexts): data.Expres
   if (expression.length > expressionCharsMax || growing.length > 1) return null;
   // GitHub reads a missing key of a matrix as empty. Other missing values are only unknown here.
   const all = { ...contexts, runner };
-  const used = [...expression.matchAll(/\b(env|job|runner)(?:\.([\w-]+)|\[)/gu)];
+  const used = [...expression.matchAll(/\b(env|job|runner|github)(?:\.([\w-]+)|\[)/gu)];
   if (used.some(([, name = "", key = ""]) => field(all, name, key) === undefined)) return null;
   const env = Object.fromEntries(used.map(([, , key = ""]) => [key, field(all, "env", key)]));
   const known = { ...all, env };
@@ -61,4 +62,22 @@ export function evaluateCondition(
     .replace(/\b(?:failure|cancelled)\(\)/gu, "false");
   const result = evaluate(expression, contexts);
   return result && truthy(result);
+}
+
+/** Whether these values of `github` alone make sure that a job with this `if` is skipped. */
+export function isSurelySkipped(condition: unknown, github: Record<string, string>): boolean {
+  if (typeof condition !== "string") return condition === false;
+  // Anything beside the braces, even a line break, makes a text of it, which is true.
+  const whole = condition.replace(/^\$\{\{(.*)\}\}$/su, "$1");
+  if (whole.includes("${{")) return false;
+  const parts = whole.split("&&");
+  const isWhole = (part: string) =>
+    !/['()]|\|\|/u.test(part.replaceAll(/'[^']*'/gu, "").replaceAll(/\([^()]*\)/gu, ""));
+  return (parts.every(isWhole) ? parts : [whole]).some((part) => {
+    const names = part.replaceAll(/'[^']*'/gu, "").match(/[a-z_][\w.-]*/giu) ?? [];
+    const isKnown = names.every((name) =>
+      /^(?:github\.[a-z_]+|startsWith|true|false)$/u.test(name),
+    );
+    return isKnown && evaluateCondition(part, { github }) === false;
+  });
 }

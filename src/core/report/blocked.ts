@@ -9,7 +9,9 @@ import { allQuestions } from "../run/question.ts";
 import type { Evidence } from "../run/result-evidence.ts";
 import type { Run } from "../run/state.ts";
 import { clipText } from "../text/clip.ts";
+import { unpushedPlace } from "./diffs.ts";
 import { code, exact, fenced, fitLines, flat, folded, neutral, prose } from "./markdown.ts";
+import { withheldFlag } from "../election/solutions.ts";
 
 const setupCharsMax = 800;
 
@@ -76,6 +78,12 @@ function isDelivered({ delivery, units }: Run, i: number): boolean {
   return typeof units[i]?.pull === "number";
 }
 
+/** The flag that refused the draft of a blocked unit. No branch has what a flag refuses. */
+function refusalOf({ units }: Run, i: number): string | undefined {
+  const phase = units[i]?.phase;
+  return phase?.kind === "blocked" && phase.draft ? phase.refusedBy : undefined;
+}
+
 /** A draft that is on no branch, with the words that introduce it. */
 interface LabelledDraft {
   /** Names its file. */
@@ -105,7 +113,7 @@ function draftOfUnit(run: Run, i: number): string | null {
 /** The best answer of each halted unit whose result is on no branch, or else of the whole issue. */
 export function draftsOf(run: Run): readonly LabelledDraft[] {
   const ofUnits = run.active.flatMap((i) => {
-    const diff = isDelivered(run, i) ? null : draftOfUnit(run, i);
+    const diff = isDelivered(run, i) && !refusalOf(run, i) ? null : draftOfUnit(run, i);
     const id = run.plan.units[i]?.id ?? "";
     return diff ? [{ id, name: id, standing: "not elected", diff }] : [];
   });
@@ -115,17 +123,21 @@ export function draftsOf(run: Run): readonly LabelledDraft[] {
   return [{ id: "issue", name: "the issue", standing, diff: early.diff }];
 }
 
-/** The drafts as folded blocks of about `charsMax` characters in all. */
+/**
+ * The drafts as folded blocks.
+ * @param charsMax for each draft where the run has their addresses, and otherwise for all.
+ */
 export function draftFolds(run: Run, charsMax: number): readonly string[] {
   const drafts = draftsOf(run);
-  const share = Math.floor((charsMax * 0.9) / Math.min(drafts.length, 3));
-  const folds = drafts.map(({ name, standing, diff }) =>
-    folded(
-      `Best draft of ${neutral(name, 12)} (${standing})`,
-      fenced(diff.trimEnd(), share, "diff"),
-    ),
-  );
-  return fitLines(folds, charsMax, (left) => `Drafts that do not fit here: ${left}.`);
+  const share = run.shown ? charsMax : Math.floor((charsMax * 0.9) / Math.min(drafts.length, 3));
+  const folds = drafts.map(({ id, name, standing, diff }) => {
+    const url = run.shown?.unpushed?.get(id)?.url;
+    const rest = url ? `Not all is shown here. Read it ${unpushedPlace(url)}.\n\n` : "";
+    const title = `Best draft of ${neutral(name, 12)} (${standing})`;
+    return folded(title, rest + fenced(diff, url ? Math.min(share, 6000) : share, "diff"));
+  });
+  const rest = (left: number) => `Drafts that do not fit here: ${left}.`;
+  return run.shown ? folds : fitLines(folds, charsMax, rest);
 }
 
 /**
@@ -136,6 +148,14 @@ export function remedyOf(run: Run, i: number): string | null {
   const state = run.units[i];
   if (state?.phase.kind !== "blocked" || state.phase.paused) return null;
   if (state.phase.isCiLate) return "Find out on its pull request why the checks do not finish.";
+  const flag = refusalOf(run, i);
+  if (flag === withheldFlag)
+    return "Its best draft is the whole change, untested. If you agree, apply it with `git apply`.";
+  if (flag !== undefined)
+    return (
+      `The red flag ${code(flag)} refused its best draft, so no test ran on that. If the flag is ` +
+      "wrong about it, apply the draft with `git apply`. Otherwise say in the issue what to do."
+    );
   const evidence = state.best?.evidence ?? (state.phase.draft === null ? null : "unknown");
   // The remedy for an elected result is about the winner. All others send the person to a delivered
   // draft, and there is none for a unit that has a pull request or changes the final one.

@@ -22,6 +22,8 @@ import { bulletList, callSentence, onGitHub } from "./medium.ts";
 import { many, scoreText } from "./numbers.ts";
 import { paragraphsOf } from "./parts.ts";
 import { examinedIn, groupByCause, whereOldBugsAre } from "./review-notes.ts";
+import { withheldBlocks } from "../../features/withheld-patches/report.ts";
+import { protectedBlocks } from "./diffs.ts";
 
 /**
  * For one unit, or for the whole run. Code is shown whole or not at all.
@@ -69,7 +71,9 @@ export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string
   });
   const isPushedTo = hasBecomeReady(run) && run.branch.foreign.length > 0;
   const note = "**Somebody has pushed to this branch.** What follows does not cover their commits.";
-  return fitBlocks([...(isPushedTo ? [note] : []), ...blocks], bytesMax).join("\n\n");
+  // A description has less room for these.
+  const first = [...protectedBlocks(run, 4 * share), ...withheldBlocks(run, scope, 6 * share)];
+  return fitBlocks([...first, ...(isPushedTo ? [note] : []), ...blocks], bytesMax).join("\n\n");
 }
 
 /** Claims of one cause share the sentence of the first. */

@@ -130,7 +130,7 @@ export const titledList = (title: string, ...list: Parameters<typeof fitLines>):
   list[0].length === 0 ? [] : [[title, ...fitLines(...list)].join("\n")];
 
 /** Outside ASCII, UTF-8 needs up to three bytes for each code unit. */
-const bytesAtMost = (text: string): number =>
+export const bytesAtMost = (text: string): number =>
   text.length + 2 * text.replace(/\p{ASCII}+/gu, "").length;
 
 /** The blocks that fit. Earlier ones matter more, and none is cut in the middle. */

@@ -19,6 +19,7 @@ import { code, fitLines, folded, neutral, sentence } from "./markdown.ts";
 import { countUnfoldedWords } from "./medium.ts";
 import { many } from "./numbers.ts";
 import { paragraphsOf } from "./parts.ts";
+import { plannedFilesText } from "./planned-files.ts";
 import { targetMarkdown } from "./run-conditions.ts";
 
 const featureWordsMax = 250;
@@ -74,6 +75,7 @@ export function planComment(run: Run, { head, notes, details }: Frame): string {
       `${sizeSentence(units)} ${estimateSentence(run)}`,
       ...budgetNotes(run),
       ...targetMarkdown(run),
+      ...plannedFilesText(run),
       ...plannedPackages(run),
       { heading: "**Open points**", noun: "open point", items: points, rank: 2 },
       { heading: "**You also approve**", noun: "permission", items: permissions(run), rank: 1 },

@@ -26,6 +26,7 @@ import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { requirementsOf } from "../run/unit/terms.ts";
 import { decisionList, traceTable, unitWithPull } from "./brief.ts";
+import { protectedBlocks } from "./diffs.ts";
 import { doubtsMarkdown } from "./doubts.ts";
 import { code, fenced, fitBlocks, fitLines, folded, neutral, plainIn } from "./markdown.ts";
 import { onGitHub } from "./medium.ts";
@@ -100,8 +101,8 @@ function describe(run: Run, opening: string, i?: number): string {
   const head = template.includes(summary) ? template : `${template}${summary}\n\n`;
   const note = describedCommitNote(run, scope);
   const isOpened = template.split("\n").some((line) => `${line}.` === opening);
-  const rest = fitBlocks(parts.slice(isOpened ? 1 : 0), bodyBytesMax - head.length).join("\n\n");
-  return (note && `${note}\n\n`) + head + rest;
+  const top = [...protectedBlocks(run), note, head].filter(Boolean).join("\n\n");
+  return top + fitBlocks(parts.slice(isOpened ? 1 : 0), bodyBytesMax - top.length).join("\n\n");
 }
 
 function summaryOf(run: Run, scope: number | undefined): string {
@@ -212,7 +213,8 @@ export function finalPull(
     // Whoever lets CI start on the draft must know what it will run.
     const doubts = doubtsMarkdown(gatheredDoubts(run));
     const parts = [`Part of #${issue.number}. ${early}`, ...doubts, forPrograms(finalRecord(run))];
-    return { title, body: templateAbove(run, parts) + parts.join("\n\n") };
+    const body = templateAbove(run, parts) + parts.join("\n\n");
+    return { title, body: [...protectedBlocks(run), body].join("\n\n") };
   }
   const merger = parent ? ` The gate of #${parent.issue} merges it.` : "";
   return { title, body: describe(run, `${purposeText(run)}${stepsText(run)}${merger}`) };

@@ -10,7 +10,7 @@ import { flagLine } from "../pull-request/report.ts";
 import { statusMarker } from "../run/names.ts";
 import { actualSpend } from "../run/spend.ts";
 import type { Run } from "../run/state.ts";
-import { questionMarkdown } from "./blocked.ts";
+import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { briefMarkdown, traceTable } from "./brief.ts";
 import { interruptedCost, usageText } from "./budget.ts";
 import { draftMarkdown } from "./delivery.ts";
@@ -23,10 +23,11 @@ import {
   extendsNote,
   statusLine,
 } from "./headline.ts";
-import { folded, neutral, paragraphs, sentence } from "./markdown.ts";
+import { fitBlocks, folded, neutral, paragraphs, sentence } from "./markdown.ts";
 import { dollars, setupCostText } from "./numbers.ts";
 import { paragraphsOf } from "./parts.ts";
 import { planComment } from "./plan.ts";
+import { plannedFilesText } from "./planned-files.ts";
 import {
   callWaitNotes,
   modelNotes,
@@ -39,6 +40,11 @@ import { approvalFold, tokenNotes } from "./workflow-token-notes.ts";
 
 const asksMax = 3;
 
+/** The held pushes and the drafts of a comment share this room for their diffs. */
+export const unpushedBytesMax = 36_000;
+
+const unpushedShareOf = ({ shown }: Run): number => unpushedBytesMax / (shown?.unpushed?.size ?? 1);
+
 /**
  * The whole comment in markdown, at most 60,000 characters whatever the run holds.
  * @param wait what is taking long right now; not escaped.
@@ -46,9 +52,10 @@ const asksMax = 3;
 export function statusComment(run: Run, wait: string | null = null): string {
   if (run.phase.kind === "approval") return approvalComment(run);
   if (run.started.wait) return [statusMarker(run.started.run), ...openingBlocks(run)].join("\n\n");
-  return [
+  const blocks = [
     statusMarker(run.started.run),
     ...openingBlocks(run, wait),
+    ...draftFolds(run, run.shown ? unpushedShareOf(run) : 6000),
     ...targetMarkdown(run),
     ...rulesMarkdown(run),
     ...tokenNotes(run),
@@ -59,7 +66,8 @@ export function statusComment(run: Run, wait: string | null = null): string {
     ...extendsNote(run),
     ...modelNotes(run),
     usageFold(run),
-  ].join("\n\n");
+  ];
+  return (run.shown ? fitBlocks(blocks, 60_000) : blocks).join("\n\n");
 }
 
 /** Takes the comment's place where writing that meets a bug, so it uses little of the run. */
@@ -93,7 +101,7 @@ const openingBlocks = (run: Run, wait: string | null = null): readonly string[] 
   ...draftMarkdown(run),
   ...questionMarkdown(run),
   ...askBlocks(run),
-  ...heldPushBlocks(run),
+  ...heldPushBlocks(run, unpushedShareOf(run)),
   ...callWaitNotes(run),
   ...timeLimitNotes(run),
   ...planningNotes(run),
@@ -144,6 +152,7 @@ function workBlocks(run: Run): readonly string[] {
   return [
     ...above,
     ...(hasTable ? [length > rowsUnfoldedMax ? folded(`${length} units`, table) : table] : []),
+    ...(run.phase.kind === "units" ? plannedFilesText(run) : []),
     ...graphFold(run),
     folded("Plan", briefMarkdown(run, hasParts ? 6000 : 14_000)),
     ...(run.requirements[0]

@@ -1,6 +1,6 @@
 // What a unit is waiting for, as one line of unescaped text.
 import { childWait } from "../../features/child-runs/report/wait.ts";
-import { heldPushAsk } from "../held-pushes/report.ts";
+import { heldPushAsk, heldPushWords } from "../held-pushes/report.ts";
 import { heldPushOfUnit } from "../held-pushes/run.ts";
 import { excuseAsk } from "../../features/red-ci/report.ts";
 import { delays } from "../../features/tables/waits.ts";
@@ -162,10 +162,7 @@ function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"electe
     }
   }
   const held = heldPushOfUnit(run, i);
-  if (held) {
-    const words = `has a red flag (${held.flags.join(", ")}), and CI would run it beside secrets`;
-    return wait("person", words, heldPushAsk(run, held));
-  }
+  if (held) return wait("person", heldPushWords(held), heldPushAsk(run, held));
   if (phase.push === null) return queuedWait(run);
   const deferred = deferralOf(state);
   if (deferred?.queued) return wait("GitHub", "is in the merge queue");

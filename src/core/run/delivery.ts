@@ -38,7 +38,7 @@ export const isTestedEnough = (run: Run, { evidence }: BestResult): boolean =>
   (usesSandbox(run) && evidence !== "refused" && evidence !== "untried");
 
 const mayBePushed = (run: Run, result: Deliverable["results"][number]): boolean =>
-  isTestedEnough(run, result) && !heldPushOf(run, result, run.units[result.unit ?? -1]);
+  isTestedEnough(run, result) && !heldPushOf(run, result, result.unit);
 
 /** The best results of the units that have no pull request, or else of the whole issue. */
 function unproposedResults(run: Run): Deliverable["results"] {

@@ -147,6 +147,10 @@ export interface Started extends FeatureTerms {
   readonly hasCiAfterMerge?: true;
   /** The workflows that name secrets, and that its pushes start unasked; absent for none. */
   readonly workflowsWithSecrets?: readonly string[];
+  /** The scripts, and the folders of actions, that those workflows run by name. */
+  readonly scriptsWithSecrets?: readonly string[];
+  /** Its token may push a change of a workflow. */
+  readonly pushesWorkflows?: true;
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */
   readonly otherCi?: readonly string[];
   /** Those of them that are known to run tests, and have reported on the base lately. */

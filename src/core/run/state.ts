@@ -14,6 +14,7 @@ import type { FinalPull } from "../pull-request/state.ts";
 import type { EarlySolution, Event, EventOf, PushedResult } from "./event.ts";
 import type { BaseTests } from "./base-tests.ts";
 import type { BudgetAmount, BudgetLimit, RunForecast, SolverSpend, Spend } from "./spend.ts";
+import type { ShownDiffs } from "./shown-diffs.ts";
 import type { Started } from "./started.ts";
 import type { UnitState } from "./unit/state.ts";
 
@@ -199,6 +200,8 @@ export interface Run {
   readonly messages?: readonly Message[];
   /** Absent before the first command from a comment. */
   readonly commands?: readonly HandledCommand[];
+  /** No event sets this: only the copy has it from which a text is written. */
+  readonly shown?: ShownDiffs;
 
   // What it costs.
   readonly spend: Spend;

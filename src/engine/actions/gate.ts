@@ -2,7 +2,7 @@
 // core/pull-request/: `gate.ts` makes the verdict, `report.ts` words it, and `next.ts` decides when
 // it is due, by comparing it with the posted gate that the events of this file record.
 import { optionalUnlessRequired } from "../../core/ci/branch-rules.ts";
-import type { Sha } from "../../core/kernel.ts";
+import { definedFields, type Sha } from "../../core/kernel.ts";
 import { digestOfAsks } from "../../core/pull-request/gate.ts";
 import { isDraftTarget } from "../../core/pull-request/merge-order-and-drafts.ts";
 import {
@@ -25,6 +25,7 @@ import type { Run } from "../../core/run/state.ts";
 import type { CheckDraft } from "../ports.ts";
 import type { ActionContext, GitHubContext, Performer } from "./context.ts";
 import { pullDraft, readBacklogChild } from "./pull-request.ts";
+import { withFilesOfPull } from "./shown-diffs.ts";
 
 /** Posts the gate of a unit's pull request. */
 export const postGate: Performer<"postGate"> = async ({ unit, head, conclusion }, context) => {
@@ -82,7 +83,7 @@ export async function showVerdict(
 
 /** The long text below the verdict; null if there is none to show. */
 async function evidenceOf(context: ActionContext, place: PullPlace): Promise<string | null> {
-  const { run } = context;
+  const run = await withFilesOfPull(place, context);
   if (place === "final") {
     // The evidence is about the whole change. A child run's is whole while it awaits its parent.
     const isUnfinished =
@@ -92,7 +93,9 @@ async function evidenceOf(context: ActionContext, place: PullPlace): Promise<str
   if (!run.units[place]?.child) return fullEvidence(run, place);
   // A child run of several units writes its evidence itself, into the same check (see `addressOf`).
   const child = await readBacklogChild(context, place);
-  return child && isSingle(child) ? fullEvidence(child, 0) : null;
+  return child && isSingle(child)
+    ? fullEvidence({ ...child, ...definedFields({ shown: run.shown }) }, 0)
+    : null;
 }
 
 /** The commit on which the last gate was posted as in progress; null if it was completed. */

@@ -1,5 +1,5 @@
 // The actions on a unit's branch and pull request, from the push to the merge.
-import type { Sha } from "../../core/kernel.ts";
+import { definedFields, type Sha } from "../../core/kernel.ts";
 import {
   completesRun,
   isDraft,
@@ -37,6 +37,7 @@ import {
   recognizeOwnPush,
 } from "./outside-changes.ts";
 import { pollPullRequest } from "./poll-pull-request.ts";
+import { withFilesOfPull } from "./shown-diffs.ts";
 
 export const pushUnit: Performer<"push"> = async (action, context) => {
   const { run, github, trees, now } = context;
@@ -105,7 +106,8 @@ export async function pullDraft(
 ): Promise<PullDraft> {
   const { branch: head, target: base, head: commit } = pullRequestOf(context.run, place);
   const closesIssues = place === "final" || isSingle(context.run);
-  const run = closesIssues ? await withMissingWork(commit, context) : context.run;
+  const known = await withFilesOfPull(place, context);
+  const run = closesIssues ? await withMissingWork(commit, { ...context, run: known }) : known;
   if (place === "final") {
     // A workflow's token starts no CI by marking a pull request as ready.
     const mustBeReady = run.started.workflowToken && run.started.ciSkipsDrafts;
@@ -114,7 +116,12 @@ export async function pullDraft(
   }
   const part = await readBacklogChild(context, place);
   const made = run.units[place]?.child?.view?.head ?? null;
-  const child = part && (await withMissingWork(made, { ...context, run: part }));
+  const child =
+    part &&
+    (await withMissingWork(made, {
+      ...context,
+      run: { ...part, ...definedFields({ shown: run.shown }) },
+    }));
   const ofChild = child && (isSingle(child) ? unitPull(child, 0) : finalPull(child));
   return { ...(ofChild ?? unitPull(run, place)), head, base, draft: isDraft(run, place) };
 }

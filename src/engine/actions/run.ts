@@ -25,6 +25,7 @@ import type { GitHubContext, Performer, TreeContext } from "./context.ts";
 import { showVerdict } from "./gate.ts";
 import { detectBranchMove, missingBranchEvent, requireSecondLook } from "./outside-changes.ts";
 import { pullDraft } from "./pull-request.ts";
+import { withUnpushedChanges } from "./shown-diffs.ts";
 
 export const openBranch: Performer<"openBranch", TreeContext> = async (action, context) => {
   const { run, github, now } = context;
@@ -141,7 +142,8 @@ export const publishStatus: Performer<"publish"> = async ({ revision }, context)
     return [{ kind: "published", at: now(), revision, comment, progress }];
   }
   const { issue, run: id } = run.started;
-  const live = liveStatusOf({ run, steps: context.loaded.steps }, context.runs.loaded, now());
+  const atWork = { run: await withUnpushedChanges(context), steps: context.loaded.steps };
+  const live = liveStatusOf(atWork, context.runs.loaded, now());
   // Once the writes are used up, nothing can say so.
   const mayPause = isShortOfWrites && run.started.backlog && run.phase.kind === "units";
   const text = statusComment(live.run, mayPause ? fewWritesText : live.wait);

@@ -61,8 +61,8 @@ import {
 } from "../../features/proofs/engine.ts";
 import { outlineSections } from "../../features/specification/run.ts";
 import { mayAppendTo, specOf } from "../../features/specification/state.ts";
-import { mentionsWorkflows } from "../../features/withheld-patches/model.ts";
-import { isWithheld } from "../../features/withheld-patches/run.ts";
+import { isProposable, mentionsWorkflows } from "../../features/withheld-patches/model.ts";
+import { isLeftToPerson } from "../../features/withheld-patches/run.ts";
 import { isInFolder } from "../../languages/manifests.ts";
 import type { Harness } from "../../languages/scripts.ts";
 import { languageOf } from "../../languages/table.ts";
@@ -88,6 +88,7 @@ import { runProbe } from "./examining/run-probes.ts";
 import { examplesScript, harnessOf } from "./run-examples.ts";
 import { checksSectionOf, baseReportIfQuick } from "./solving/test-runs-in-tries.ts";
 import { protectedFilesSection } from "./working-conditions.ts";
+import { diffCharsMax } from "./examining/version-diffs.ts";
 
 const prompts = openPrompts("src/engine/agents/brief.yaml");
 
@@ -298,10 +299,10 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     }),
     runsCommands: sandbox !== null,
     isTest: (path) => isTestPath(path, tree),
+    isLeftToPerson: (path) => isLeftToPerson(run, path),
     mayWrite: (path) =>
       resolvePath(tree, path) !== null &&
-      !isOffLimits(path) &&
-      !isWithheld(run, path) &&
+      (!isOffLimits(path) || isProposable(path)) &&
       (!specOf(run)?.paths.includes(path) || mayAppendTo(run, null, path)) &&
       !belongsToOthers(run, path),
   };
@@ -331,7 +332,10 @@ export function situationSections(context: AgentContext): readonly Section[] {
     checksSectionOf(run),
     briefProofSection(context),
     ["limits of this part", isPartOfPlan(run.started) ? prompts("partLimits") : ""],
-    ["workflows", mentionsWorkflows(issueOf(run)) ? prompts("workflows") : ""],
+    [
+      "workflows",
+      mentionsWorkflows(issueOf(run)) && !run.started.pushesWorkflows ? prompts("workflows") : "",
+    ],
     ["merged already, and no part of the brief", merged.map(({ title }) => title).join("\n")],
     ["settled requirements, all that the brief is for", requirementsText(boundsOf(context).given)],
     ["the unit to split", unit && run.planning?.split ? unitToSplitText(unit) : ""],
@@ -344,7 +348,7 @@ export function situationSections(context: AgentContext): readonly Section[] {
     [
       "its best draft",
       phase?.kind === "briefing" && phase.otherwise.kind === "blocked"
-        ? (phase.otherwise.draft ?? "")
+        ? clipText(phase.otherwise.draft ?? "", diffCharsMax)
         : "",
     ],
   ];

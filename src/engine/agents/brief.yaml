@@ -12,9 +12,8 @@ partLimits: >-
   change, and says that it needs a new run on the top issue.
 
 workflows: >-
-  Quorum cannot change workflow files, so leave them out of `files:`. Say in `does:` what must
-  change there: a maintainer gets that as a patch. If nothing else is asked for, write `kind:
-  answer`, with the change as a diff in the reply.
+  Quorum cannot push workflow files. Name those that must change in `files:` all the same: a
+  maintainer gets their edits as a patch.
 
 # After the try of a brief.
 

@@ -4,6 +4,7 @@ import { exemptFiles, filesMaxOf, codePathsOf, pathsOf } from "../../core/brief/
 import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/settings.ts";
 import { lintWarning, type Answer, type Patch } from "../../core/election/election.ts";
+import { withheldFlag } from "../../core/election/solutions.ts";
 import { digest, without } from "../../core/kernel.ts";
 import {
   applyEdits,
@@ -13,7 +14,7 @@ import {
   withMoves,
 } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
-import { changedLines, diffOf } from "../../core/patch/diff.ts";
+import { changedLines, diffOf, exactDiffOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
 import { copiedIn, type CopiedFile, type Generation } from "../../core/patch/generated-files.ts";
@@ -29,7 +30,6 @@ import { flagWithGenerated } from "../../core/red-flags/raise.ts";
 import { redFlags as allFlags } from "../../core/red-flags/table.ts";
 import {
   isBuildFile,
-  isOffLimits,
   isProtectedPath,
   isSnapshot,
   isTestPath,
@@ -62,8 +62,10 @@ import { proofRulesOf } from "../../features/proofs/model/verdict.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
 import { mayAppendTo, specOf } from "../../features/specification/state.ts";
 import { findCopies } from "../../features/third-party-files/engine.ts";
-import { isWithheld } from "../../features/withheld-patches/run.ts";
+import { speaksOf } from "../../features/withheld-patches/model.ts";
+import { isLeftToPerson } from "../../features/withheld-patches/run.ts";
 import { changesBetween } from "../tree/merge.ts";
+import { withoutPrepared } from "../tree/trees.ts";
 import { allEnded, requireRan } from "../verification/sandbox.ts";
 import {
   isRevision,
@@ -141,12 +143,30 @@ function refusalOf(context: FlaggingContext, role: Writes, path: Path) {
   const cause = `${path} is not yours to change.`;
   // A README that is the specification may grow at its end, which is checked apart.
   const isSpec = specOf(run)?.paths.includes(path) && !mayAppendTo(run, unit, path);
-  if (isSpec || isOffLimits(path) || isWithheld(run, path) || belongsToOthers(run, path, index))
+  if (isSpec || isLeftToPerson(run, path) || belongsToOthers(run, path, index))
     return { flag: "protected", cause };
   if (isUnplanned(context, path))
     return { flag: "protected", cause: prompts("unplanned", { path }) };
   const isOwn = role === "both" || isTestPath(path, tree) === (role === "tests");
   return isOwn ? null : { flag: "test-touched", cause };
+}
+
+/** A stray edit of such a file is only refused, so that it leaves no pull request incomplete. */
+function withheldBy(draft: AgentDraft, context: FlaggingContext): string | null {
+  const { run, unit } = context;
+  const isCalledFor = (path: Path) =>
+    plannedPaths(context).includes(path) ||
+    speaksOf(`${issueWithMaterial(run)}\n${unitText(unit)}`, path);
+  return draft.withheld((path) => isLeftToPerson(run, path) && isCalledFor(path));
+}
+
+/** The answer where the plan has nothing but such files, so that there is nothing to try. */
+function answerOfPatchAlone(draft: AgentDraft, context: FlaggingContext): CheckedAnswer | null {
+  const [paths, patch] = [codePathsOf(context.unit), withheldBy(draft, context)];
+  const isAll = paths.length > 0 && paths.every((path) => isLeftToPerson(context.run, path));
+  if (!isAll || !patch || isRevision(context) || draft.edits()[0]) return null;
+  const cause = `Quorum may not push ${paths.join(", ")}, and nothing else has to change`;
+  return { answer: { ...spoilSample(withheldFlag, cause), draft: patch, isRefused: true } };
 }
 
 const neededLine = /^[-*` ]{0,4}needs file:(.*)\n?/gimu;
@@ -179,7 +199,7 @@ export function openPatching(
     refuseChangedSpec(given, after ?? tree, path);
   const draft = openDraft(treeAfterEdits(tree, start), forbidden);
   const attemptWith: Attempt = async (patch, tests, isPostponed) => {
-    const withheld = draft.withheld();
+    const withheld = withheldBy(draft, context());
     const checked = await attempt({ ...patch, ...(withheld && { withheld }) }, tests, isPostponed);
     const hasFailed = checked.answer.kind === "spoiled" && checked.answer.flag === "check";
     return hasFailed ? withLastTry(checked, patch, tests) : checked;
@@ -198,7 +218,10 @@ export function openPatching(
       if (stands && latest.tried !== null && !hasNewWork) return { answer: latest.tried };
       const read = readEdits(body, draft.tree());
       if (!read.ok) return refuseMalformed(read.error);
-      if (read.value.length === 0 && paths.length > 0) return askForEdits(paths);
+      const alone = read.value.length === 0 && answerOfPatchAlone(draft, context());
+      if (alone) return alone;
+      if (read.value.length === 0 && paths.some((path) => !isLeftToPerson(run, path)))
+        return askForEdits(paths);
       const repeats = mode === "again" && hasEdits;
       if (repeats) given.sandbox?.forget("changes");
       if (read.value.length === 0 && !stands && !repeats && !hasNewWork)
@@ -210,7 +233,9 @@ export function openPatching(
       const errors = [...new Set([...draft.dropForbidden(), ...draft.apply(fresh)])];
       if (errors.length > 0) {
         const [flag] = touched.flatMap(({ path }) => refusalOf(context(), role, path)?.flag ?? []);
-        return refuseUnapplied(errors, flag, draft);
+        return (
+          answerOfPatchAlone(draft, context()) ?? refuseUnapplied(errors, flag, draft, context())
+        );
       }
       const edits = [...start, ...draft.solution(issueWithMaterial(run), plannedPaths(context()))];
       const checked = await tryEdits(context(), role, edits, attemptWith, postpones);
@@ -248,8 +273,13 @@ function withLastTry(checked: CheckedAnswer, patch: Patch, tests?: Patch): Check
 }
 
 /** @param flag the red flag of a path that is not the agent's, if that is a cause. */
-function refuseUnapplied(errors: readonly string[], flag: string | undefined, draft: AgentDraft) {
-  const [withheld, hasEdits] = [draft.withheld(), draft.edits().length > 0];
+function refuseUnapplied(
+  errors: readonly string[],
+  flag: string | undefined,
+  draft: AgentDraft,
+  context: FlaggingContext,
+) {
+  const [withheld, hasEdits] = [withheldBy(draft, context), draft.edits().length > 0];
   const answer = spoilSample(flag ?? "format", errors[0]?.split("\n", 1)[0] ?? "");
   return failTry(
     { ...answer, ...(withheld && { draft: withheld }) },
@@ -468,17 +498,6 @@ function byOrigin(changes: readonly Change[], generation?: Generation) {
   });
 }
 
-function refuseFlagged(flags: readonly RaisedFlag[], diff: string): CheckedAnswer | null {
-  const spoiling = flags.filter(({ severity }) => severity === "spoil");
-  if (!spoiling[0]) return null;
-  const { id, detail } = spoiling[0];
-  const answer = { ...spoilSample(id, `the red flag ${id} was raised: ${detail}`), draft: diff };
-  return failTry(
-    answer,
-    spoiling.map((one) => `${one.id}: ${one.detail}${linesText(one.id, one.lines)}`).join("\n"),
-  );
-}
-
 function flagEdits(
   context: FlaggingContext,
   role: "code" | "tests",
@@ -520,7 +539,7 @@ function flagEdits(
     made,
     copies,
   );
-  const spoiled = refuseFlagged(flags, diff);
+  const spoiled = refuseFlagged(flags, withoutPrepared(tree), withChanges(whole, applied.value));
   if (spoiled) return spoiled;
   const ids = (shown: boolean) =>
     flags.filter((f) => (f.severity === "warn") === shown).map((f) => f.id);
@@ -542,6 +561,22 @@ function flagEdits(
     warned: ids(true),
     ...flaggedField(...flags.map((one) => one.lines)),
   };
+}
+
+/** No branch gets what a red flag refuses, so the answer keeps all its work as a patch. */
+function refuseFlagged(raised: readonly RaisedFlag[], base: Tree, after: Tree) {
+  const flags = raised.filter(({ severity }) => severity === "spoil");
+  if (!flags[0]) return null;
+  const { id, detail } = flags[0];
+  const secret = flags.flatMap((one) => (one.id === "secret" ? (one.lines ?? []) : []));
+  const shown = changesBetween(base, after).filter(({ path }) =>
+    secret.every((line) => line.path !== path),
+  );
+  const answer = spoilSample(id, `the red flag ${id} was raised: ${detail}`);
+  return failTry(
+    { ...answer, draft: exactDiffOf(base, shown), isRefused: true },
+    flags.map((one) => `${one.id}: ${one.detail}${linesText(one.id, one.lines)}`).join("\n"),
+  );
 }
 
 /** How many files an author may change; null unless the repository has set a limit. */

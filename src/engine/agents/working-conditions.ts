@@ -11,7 +11,7 @@ import { openPrompts } from "../../core/text/templates.ts";
 import { selectPaths, type Tree } from "../../core/tree.ts";
 import { styleTools } from "../../features/formatting/model.ts";
 import { mentionsWorkflows } from "../../features/withheld-patches/model.ts";
-import { isWithheld } from "../../features/withheld-patches/run.ts";
+import { isLeftToPerson } from "../../features/withheld-patches/run.ts";
 import { inFolder } from "../../languages/manifests.ts";
 import { supportedLanguages } from "../../languages/table.ts";
 import { checksOf } from "../verification/recipe-checks.ts";
@@ -53,8 +53,8 @@ function writingRules({ run, tree }: Workplace, draft: AgentDraft): string {
   const closed = draft.protectedPaths();
   const all = protectedIn(tree);
   const [fixed, others] = [
-    closed.filter((path) => isOffLimits(path) || isWithheld(run, path)),
-    all.filter((path) => !isOffLimits(path) && !isWithheld(run, path)),
+    closed.filter((path) => isLeftToPerson(run, path)),
+    all.filter((path) => !isLeftToPerson(run, path)),
   ];
   const planned = run.plan.units.flatMap(pathsOf).filter((path) => isProtectedPath(path, tree));
   const proposes = fixed.length > 0 || mentionsWorkflows(issueText(run.started.issue));

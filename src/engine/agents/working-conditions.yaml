@@ -18,11 +18,13 @@ planned: >-
   The plan names: {{paths}}.
 
 propose: >-
-  If the work needs a change of a workflow that you cannot edit, send it anyway. The edit is refused,
-  and a maintainer gets it as a diff.
+  If the issue needs a change of one of those, or of a workflow that you cannot edit, send it anyway,
+  with all edits of that file at once, and a line `needs file: PATH, why`. It is refused, and a
+  maintainer gets it as a patch.
 
 offLimits: >-
-  These can never change: {{paths}}.
+  These never change: {{paths}}. Name one only if the issue asks for its change, which a maintainer
+  then gets as a patch.
 
 failingTests: >-
   These failed before any change. They need no repair, unless the issue is about them:

@@ -3,6 +3,7 @@
 import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { editCharsMax, vendoredCharsMax, type Edit } from "../../core/patch/edit.ts";
+import { exactDiffOf } from "../../core/patch/diff.ts";
 import { readEdits } from "../../core/patch/format.ts";
 import { extendEdits, extendOrRestartEdits, withoutScratch } from "../../core/prompts/draft.ts";
 import { isProtectedPath } from "../../core/red-flags/test-and-protected-paths.ts";
@@ -10,12 +11,7 @@ import { isVendoredFile } from "../../core/red-flags/whole-files.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { selectPaths, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
-import {
-  joinWithheld,
-  withheldDiff,
-  withholdChanges,
-  type WithheldChange,
-} from "../../features/withheld-patches/model.ts";
+import { joinWithheld, withholdChanges } from "../../features/withheld-patches/model.ts";
 import { requireRan, type EndedOutcome, type RunSandbox } from "../verification/sandbox.ts";
 import { countFailures, outdatesTests, runsTests } from "./solving/postponed-try.ts";
 
@@ -43,8 +39,8 @@ export interface AgentDraft {
   applyText(text: string): string | null;
   /** The protected files that exist, and that it may not write. */
   protectedPaths(): readonly Path[];
-  /** The diff of its latest refused edits of protected files. */
-  withheld(): string | null;
+  /** The patch of its latest refused edits of those files that a person is to change. */
+  withheld(isWanted: (path: Path) => boolean): string | null;
   /** Counts what its tools did to it, so that an answer can tell whether anything is new. */
   toolUses(): number;
   /** How many tests the agent saw fail since its last edit; null if that is not known. */
@@ -59,7 +55,7 @@ type Forbidden = (path: Path, after?: Tree) => string | null;
 
 interface DraftMemory {
   edits: readonly Edit[];
-  refused: readonly WithheldChange[];
+  refused: readonly Change[];
   /** Refused changes that a saved conversation holds only as a diff. */
   readonly withheld?: string | null;
   toolUses: number;
@@ -85,15 +81,10 @@ function applyToDraft(
   const { edits, errors } = refused[0]
     ? redraft(first, memory.edits, fresh, (path) => causes.get(path) ?? null)
     : wanted;
-  const proposed = refused
-    .filter((path) => path.startsWith(".github/workflows/"))
-    .map((path) => ({ path, entry: after.get(path) ?? null }));
+  const proposed = refused.map((path) => ({ path, entry: after.get(path) ?? null }));
   memory.edits = edits;
-  memory.refused = withholdChanges(memory.refused, treeAfterEdits(first, edits), proposed);
-  const dropped = proposed
-    .filter(({ path }) => memory.refused.every((one) => one.path !== path))
-    .map(({ path }) => `Your edit of ${path} is too long to pass on. Describe it as a limitation.`);
-  return [...new Set(errors), ...dropped];
+  memory.refused = withholdChanges(memory.refused, proposed);
+  return [...new Set(errors)];
 }
 
 export function openDraft(first: Tree, forbidden: Forbidden = () => null): AgentDraft {
@@ -107,7 +98,10 @@ export function openDraft(first: Tree, forbidden: Forbidden = () => null): Agent
     apply,
     edits: () => memory.edits,
     protectedPaths: () => namedLikeProtected(first).filter((path) => forbidden(path) !== null),
-    withheld: () => joinWithheld(memory.withheld, withheldDiff(tree(), memory.refused)),
+    withheld(isWanted) {
+      const wanted = memory.refused.filter(({ path }) => isWanted(path));
+      return joinWithheld(memory.withheld, exactDiffOf(first, wanted));
+    },
     toolUses: () => memory.toolUses,
     failuresSeen: () => memory.failures,
     noteFailures: (count) => void (memory.failures = count),
@@ -130,9 +124,7 @@ export function openDraft(first: Tree, forbidden: Forbidden = () => null): Agent
       const { allowed = [], refused = [] } = Object.groupBy(changes, ({ path }) =>
         forbidden(path, after) === null ? "allowed" : "refused",
       );
-      // Tools rewrite other protected files in passing, which proposes nothing.
-      const workflows = refused.filter(({ path }) => path.startsWith(".github/workflows/"));
-      memory.refused = withholdChanges(memory.refused, first, workflows);
+      memory.refused = withholdChanges(memory.refused, refused);
       const all = editsAfter(first, memory.edits, allowed);
       const large = findTooLarge(all, allowed, after);
       const kept = allowed.filter(({ path }) => !large.has(path));

@@ -28,6 +28,7 @@ import { listedDecisions } from "../../core/decisions/run/listed.ts";
 import { manualCommits } from "../manual-commits/run.ts";
 import { memoryOfChild } from "../memory/run.ts";
 import { awaitedPushNames } from "../../core/held-pushes/report.ts";
+import { changedWorkflowsOf } from "../../core/held-pushes/run.ts";
 import { hasManualCommits } from "../../core/run/unit/state.ts";
 import { awaitedPackages } from "../new-packages/run.ts";
 import { coverageOf } from "../specification/run.ts";
@@ -197,7 +198,7 @@ export function childView(run: Run): ChildView {
 
 /** What a finished child run hands over for the description and the gate of the whole work. */
 function knownOf(run: Run) {
-  const { surprises, tasks } = examinedIn(run);
+  const [{ surprises, tasks }, workflows] = [examinedIn(run), changedWorkflowsOf(run)];
   const [findings, doubts, withheld] = [findingsIn(run), gatheredDoubts(run), withheldIn(run)];
   return {
     ...(surprises[0] && { surprises }),
@@ -205,6 +206,7 @@ function knownOf(run: Run) {
     ...(tasks[0] && { task: tasks[0].says }),
     ...(doubts[0] && { doubts }),
     ...(withheld.length > 0 && { withheld }),
+    ...(workflows[0] && { workflows }),
   };
 }
 

@@ -1,38 +1,24 @@
-// An agent's refused edits of protected files, which a person gets as a patch.
-import { diffOf, mergeText } from "../../core/patch/diff.ts";
-import { textAt, type Change, type Tree } from "../../core/tree.ts";
+// An agent's refused edits of files that Quorum may not push, which a person gets as a patch.
+import { fileNameOf, type Change } from "../../core/tree.ts";
 
-/** A longer patch would have to be cut, and then could not be applied. */
-export const withheldCharsMax = 4000;
+/** GitHub demands a permission of its own for every file there. */
+export const isInWorkflows = (path: string): boolean => /^\.github\/workflows\//iu.test(path);
 
-export interface WithheldChange extends Change {
-  /** The text that the agent edited. */
-  readonly from: string;
-}
+/** Workflows, Quorum's settings and code owners. A patch of a private key would show it. */
+export const isProposable = (path: string): boolean =>
+  isInWorkflows(path) || /(?:^|\/)(?:quorum\.ya?ml|(?:code)?owners(?:_aliases)?)$/iu.test(path);
+
+/** Whether these words of an issue or a plan speak of such a file. */
+export const speaksOf = (words: string, path: string): boolean =>
+  words.includes(fileNameOf(path)) ||
+  (isInWorkflows(path) && /\bworkflows?\b|\bGitHub Actions\b/iu.test(words)) ||
+  (/owners$/iu.test(path) && /\bcode ?owners?\b/iu.test(words));
 
 /** A later change of a file replaces the earlier one. */
-export function withholdChanges(
-  earlier: readonly WithheldChange[],
-  tree: Tree,
-  changes: readonly Change[],
-): readonly WithheldChange[] {
-  const fresh = changes
-    .filter(({ entry }) => typeof entry?.content !== "object")
-    .filter((one) => diffOf(tree, [one]).length <= withheldCharsMax)
-    .map((one) => ({ ...one, from: textAt(tree, one.path) ?? "" }));
-  return [...earlier.filter(({ path }) => changes.every((one) => one.path !== path)), ...fresh];
-}
-
-/** It applies to the tree, even if other parts of the same files were edited since. */
-export const withheldDiff = (tree: Tree, changes: readonly WithheldChange[]): string =>
-  diffOf(
-    tree,
-    changes.map(({ path, entry, from }) => {
-      if (typeof entry?.content !== "string") return { path, entry };
-      const { text } = mergeText(from, textAt(tree, path) ?? "", entry.content, true);
-      return { path, entry: { ...entry, content: text } };
-    }),
-  );
+export const withholdChanges = (earlier: readonly Change[], changes: readonly Change[]) => [
+  ...earlier.filter(({ path }) => changes.every((one) => one.path !== path)),
+  ...changes.filter(({ path, entry }) => isProposable(path) && typeof entry?.content !== "object"),
+];
 
 /** The diff of each file, by the header that names it. */
 export const diffsByFile = (diff: string): readonly (readonly [string, string])[] =>

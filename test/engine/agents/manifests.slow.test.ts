@@ -43,7 +43,7 @@ it.each([
 });
 
 it("opens no file that is off limits", async () => {
-  const owners = `@@ CODEOWNERS create\n${fenced("* @me")}`;
+  const owners = `@@ CODEOWNERS new\n${fenced("* @me")}`;
   const replies = [`ANSWER\nneeds file: CODEOWNERS, x\n${swap(right)}${owners}`, "ANSWER as it is"];
   const { answer } = await ask(workplace({ files }), coding, ...replies);
   expect(answer).toMatchObject({ kind: "code", edits: [{ path: source }] });

@@ -53,7 +53,8 @@ describe("after a crash", () => {
   });
 
   it("an edit of a workflow is still handed to a person", async () => {
-    const first = `${swap(right)}@@ .github/workflows/ci.yml new\n${fenced("on: push")}`;
+    const path = ".github/workflows/ci.yml";
+    const first = `ANSWER\nneeds file: ${path}\n${swap(right)}@@ ${path} new\n${fenced("on: push")}`;
     expect(await askBothWays(workplace(), coding, first, "ANSWER as it is")).toMatchObject({
       withheld: expect.stringContaining("on: push"),
     });

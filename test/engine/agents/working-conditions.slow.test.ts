@@ -64,7 +64,7 @@ it("lists no call as working today that reports an error", async () => {
 it("tells the brief's author which files are protected, and which can never change", async () => {
   const place = workplace({ files: { "tox.ini": "", CODEOWNERS: "" } });
   const { seen } = await ask(place, { role: "brief", faults: [] });
-  expect(seen[0]).toContain("\ntox.ini\nThese can never change: CODEOWNERS.");
+  expect(seen[0]).toContain("\ntox.ini\nThese never change: CODEOWNERS.");
 });
 
 it("names the tests that fail on the base", async () => {

@@ -114,7 +114,8 @@ describe.skipIf(!isolates)("an author with a workspace", () => {
       containing(`[Undone: ${path} is not yours to change.]`),
       containing("No such file"),
     ]);
-    expect(asked.answer).toMatchObject({ ...fixed, withheld: containing("on: push") });
+    expect(asked.answer).toMatchObject(fixed);
+    expect(asked.answer).not.toHaveProperty("withheld");
   });
 
   it("gets the red flags of any other solution", async () => {

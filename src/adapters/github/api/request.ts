@@ -221,8 +221,18 @@ function makeSend(
     return await send(call);
   };
 
+  const withLeastRights = async (call: Call<unknown>): Promise<RawResponse> => {
+    const sent = await authenticated(call);
+    const mayHelp = !sent.ok && mayNeedWorkflows(call, sent.error, clock.now());
+    return mayHelp &&
+      !usesWorkflowToken(repository) &&
+      (await tokens.grants(repository, "workflows"))
+      ? await authenticated({ ...call, phase: "workflows" })
+      : sent;
+  };
+
   return async (call) => {
-    const sent = await authenticated(call).catch((error: unknown) => {
+    const sent = await withLeastRights(call).catch((error: unknown) => {
       // Asking for the token failed, which a rate limit can also cause.
       if (error instanceof OutsideError) pause(error.retryAfterMs);
       throw error;
@@ -231,6 +241,14 @@ function makeSend(
     return sent;
   };
 }
+
+/** GitHub refuses a tree, a push or a merge with a changed workflow, and seldom says why. */
+const mayNeedWorkflows = (call: Call<unknown>, failure: RequestFailure, now: number): boolean =>
+  (call.phase === "refs" || call.phase === "merge") &&
+  rateLimitMs(failure, now) === null &&
+  (failure.status === 403 ||
+    (failure.status === 404 && call.route.endsWith("/git/trees")) ||
+    /`?workflows`? permission/iu.test(failure.message));
 
 const isUnauthorized = (sent: RawResponse): boolean => !sent.ok && sent.error.status === 401;
 

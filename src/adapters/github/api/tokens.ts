@@ -18,7 +18,7 @@ import {
 
 /** read: look · refs: objects and branches · talk: comments, pull requests, checks · merge. */
 export type TokenPhase =
-  "read" | "refs" | "talk" | "merge" | "actions" | "shared" | "rerun" | "issues";
+  "read" | "refs" | "talk" | "merge" | "actions" | "shared" | "rerun" | "workflows" | "issues";
 
 /** The least that each phase needs. `list` names the repositories of an installation. */
 export const phasePermissions = {
@@ -47,6 +47,8 @@ export const phasePermissions = {
   shared: { metadata: "read", contents: "read" },
   // Not in the manifest: an operator adds it to have failed jobs run again.
   rerun: { metadata: "read", actions: "write" },
+  // Not in the manifest either. It repeats a push or a merge that was refused for a workflow.
+  workflows: { metadata: "read", contents: "write", pull_requests: "write", workflows: "write" },
   // For the welcome, which must also work where it has to report a missing permission.
   issues: { metadata: "read", issues: "write" },
   list: { metadata: "read" },
@@ -174,7 +176,7 @@ export function makeTokens(
     kept.set(key, { token, until: clock.now() + keepMs });
     // Only optional permissions stay refused; for the others, a retry must ask again.
     token.catch((error: unknown) => {
-      const isOptional = phase === "actions" || phase === "rerun";
+      const isOptional = ["actions", "rerun", "workflows"].includes(phase);
       if (!isOptional || !(error instanceof NotGranted)) kept.delete(key);
     });
     return token;

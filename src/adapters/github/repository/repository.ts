@@ -18,7 +18,7 @@ import { gitUrl } from "./git-protocol.ts";
 import { makeHistory, makePastReader } from "./history.ts";
 import { makeMerges } from "./merge.ts";
 import { makePage } from "./pull-page.ts";
-import { makePictureKeeper } from "./pictures.ts";
+import { makeKeepers } from "./kept-files.ts";
 import { makeGraphqlClient } from "./pull-record.ts";
 import { makeLeftovers, makePulls } from "./pulls.ts";
 import { makeCurrentChecks } from "./repeated-jobs.ts";
@@ -65,7 +65,7 @@ export function makeRepository({
     sources: makeSources(api, gitUrl(apiUrl)),
     threads,
     openIssue: makeIssueOpener(api, identity),
-    keepPictures: makePictureKeeper(api, apiUrl),
+    ...makeKeepers(api, apiUrl),
     ...makeRefs(api),
     ...makePulls(api, makeReviews(api), graph),
     ...makeMerges({ api, graph, rules }),

@@ -61,6 +61,7 @@ import {
   runRefusal,
   skipsDrafts,
 } from "./terms.ts";
+import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 
 export interface TriggerContext extends ReplyContext, TriggerReads {
   readonly runs: Runs;
@@ -84,6 +85,7 @@ export interface TriggerReads extends Omit<TargetContext, "repository"> {
   recentChecks(ref: RepositoryRef, head: Sha): Promise<Checks>;
   /** An issue as it is now; null when it is gone from there. */
   issue(ref: RepositoryRef, number: number): Promise<IssueNow | null>;
+  mayPushWorkflows?(ref: RepositoryRef): Promise<boolean>;
 }
 
 export const makeTriggerReads = (
@@ -96,6 +98,9 @@ export const makeTriggerReads = (
   discussion: (ref, issue, until) => readDiscussion(api(ref), issue, until),
   recentChecks: (ref, head) => readRecentChecks(api(ref), repository(ref), head),
   issue: (ref, number) => readIssueNow(api(ref), number),
+  // No setting gives a workflow's own token that permission.
+  mayPushWorkflows: async (ref) =>
+    !usesWorkflowToken(ref) && (await api(ref).isPermitted("workflows")),
   ...makeTargetReads(api),
 });
 
@@ -451,6 +456,7 @@ async function firstEventOf(
     notifies: true,
     ...((await context.hearsTicks?.(base)) && { hearsTicks: true }),
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
+    ...((await context.mayPushWorkflows?.(place.repository)) && { pushesWorkflows: true }),
     ...(otherCi.length > 0 && { otherCi }),
     ...(activeCi.length > 0 && { activeCi }),
     ...(await readHistoryTerms(context.repository(place.repository), base, sender)),

@@ -32,6 +32,7 @@ import type { RepositoryPlace } from "../webhook/payload.ts";
 import {
   ciRoute,
   ciWithToken,
+  scriptsWithSecrets,
   startsAfterMerge,
   workflowsWithSecrets,
 } from "./workflow-filters.ts";
@@ -55,13 +56,18 @@ export function ciTerms(
   run: RunId,
   { branch, tree, config, rules }: Base,
   more: { readonly url: string; readonly hasOtherCi: boolean },
-): Pick<Started, "ciRoute" | "hasCiAfterMerge" | "workflowsWithSecrets" | "workflowToken"> {
+): Pick<
+  Started,
+  "ciRoute" | "hasCiAfterMerge" | "workflowsWithSecrets" | "scriptsWithSecrets" | "workflowToken"
+> {
   const branches = branchesOf(branch, { run, config });
   if (!usesWorkflowToken(place.repository)) {
     // With a workflow's token, GitHub itself asks a person before any workflow runs.
     const withSecrets = workflowsWithSecrets(tree, branches);
+    const scripts = scriptsWithSecrets(tree, branches);
     return {
       ...(withSecrets.length > 0 && { workflowsWithSecrets: withSecrets }),
+      ...(scripts.length > 0 && { scriptsWithSecrets: scripts }),
       ciRoute: ciRoute(tree, config, branches),
       ...(startsAfterMerge(tree, branches) && { hasCiAfterMerge: true }),
     };

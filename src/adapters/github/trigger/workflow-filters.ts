@@ -7,7 +7,9 @@ import type { Config } from "../../../core/config/settings.ts";
 import { orElse, type Sha } from "../../../core/kernel.ts";
 import type { CiRoute } from "../../../core/run/started.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
-import { textAt, type Path, type Tree } from "../../../core/tree.ts";
+import { isSurelySkipped } from "../../../core/recipe/expressions.ts";
+import { runsScript } from "../../../core/red-flags/test-and-protected-paths.ts";
+import { fileNameOf, textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { boxMarker } from "../../../core/decisions/run/boxes.ts";
 import { isWorkflowFile } from "../../../languages/manifests.ts";
 import type { JournalRef } from "../action/journal-ref.ts";
@@ -73,23 +75,76 @@ export const startsAfterMerge = (tree: Tree, { base, line, unit }: Branches): bo
     return pushStarts(on, line) || pullFiltersOf(on).some(startsLater);
   });
 
-/** The paths of the workflows that name secrets, and start on a run's code before its review. */
-export function workflowsWithSecrets(tree: Tree, branches: Branches): readonly string[] {
+/** The workflows that start on a run's code before its review, and then name secrets. */
+function jobsWithSecrets(tree: Tree, branches: Branches) {
   const all = [...workflowsOf(tree)].map(([path, on]) => {
     const text = textAt(tree, path) ?? "";
     const document: unknown = orElse(() => parse(text, { logLevel: "error" }), null);
     const { name = path } = z.object({ name: z.string() }).safeParse(document).data ?? {};
-    return { path, on, name, json: JSON.stringify(document) };
+    return { path, on, name, document };
   });
-  const started = new Set(all.filter(({ on }) => startsBeforeReview(on, branches)));
+  const started = new Set(
+    all
+      .filter(({ on }) => startsBeforeReview(on, branches))
+      .map((one) => ({ ...one, document: withoutSkippedJobs(one.document, one.on, branches) })),
+  );
   // A workflow can call another, or follow one. The loop also visits those that it adds.
-  for (const { name, json } of started) {
+  for (const { name, document } of started) {
+    const json = JSON.stringify(document);
     for (const other of all) {
       const followed = followedShape.safeParse(other.on).data?.workflow_run.workflows ?? [];
       if (json.includes(`"./${other.path}"`) || admitsBranch(followed, name)) started.add(other);
     }
   }
-  return [...started].flatMap(({ path, json }) => (namesSecrets(json) ? path : []));
+  return [...started].filter(({ document }) => namesSecrets(JSON.stringify(document)));
+}
+
+export const workflowsWithSecrets = (tree: Tree, branches: Branches): readonly string[] => [
+  ...new Set(jobsWithSecrets(tree, branches).map(({ path }) => path)),
+];
+
+const stepsShape = z.object({
+  steps: z.array(z.object({ run: z.string().catch(""), uses: z.string().catch("") })),
+});
+
+/** The scripts that those workflows run by name, and the folders of their own actions. */
+export function scriptsWithSecrets(tree: Tree, branches: Branches): readonly string[] {
+  const steps = jobsWithSecrets(tree, branches)
+    .flatMap(({ document }) => Object.values(anyJobsShape.safeParse(document).data?.jobs ?? {}))
+    .flatMap((job) => stepsShape.safeParse(job).data?.steps ?? []);
+  const commands = steps.map(({ run }) => run).join("\n");
+  const isRun = (path: Path) => commands.includes(fileNameOf(path)) && runsScript(commands, path);
+  const actions = steps.flatMap(({ uses }) => /^\.\/(.*[^/])/u.exec(uses)?.[1] ?? []);
+  return [...new Set([...[...tree.keys()].filter(isRun), ...actions])];
+}
+
+const anyJobsShape = z.looseObject({ jobs: z.record(z.string(), z.looseObject({})) });
+
+/** Without the jobs that none of a run's pushes and pull requests can start. */
+function withoutSkippedJobs(document: unknown, on: Triggers, { line, unit }: Branches): unknown {
+  const workflow = anyJobsShape.safeParse(document).data;
+  if (!workflow) return document;
+  const onBranches = [line, unit].map((name) => ({ ref: `refs/heads/${name}`, ref_name: name }));
+  const refs = {
+    push: onBranches,
+    create: onBranches,
+    // Once it is merged, a pull request has the ref of the run branch.
+    pull_request: [{ ref: "refs/pull/1/merge", ref_name: "1/merge" }, ...onBranches],
+    pull_request_target: [{}],
+  };
+  const events = Object.entries(refs)
+    .filter(([event]) => Object.hasOwn(on, event))
+    .flatMap(([event_name, all]) => all.map((one) => ({ event_name, ref_type: "branch", ...one })));
+  // These names and numbers are only samples, so a condition that may tell them apart is not known.
+  const isAboutOurs = (text: string) =>
+    /(?:'|pull\/)\d|[<>]/u.test(text) || text.includes(line.toLowerCase().split("/", 1).join());
+  const jobs = Object.entries(workflow.jobs).filter(
+    ([, { if: condition }]) =>
+      isAboutOurs(JSON.stringify(condition ?? "").toLowerCase()) ||
+      !events.every((github) => isSurelySkipped(condition, github)),
+  );
+  const isIdle = jobs.length === 0 && Object.keys(workflow.jobs).length > 0;
+  return isIdle ? null : { ...workflow, jobs: Object.fromEntries(jobs) };
 }
 
 const followedShape = z.object({ workflow_run: z.object({ workflows: nameList }) });

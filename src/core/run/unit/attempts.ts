@@ -17,6 +17,7 @@ import {
   type TransitionContext,
   type UnitState,
 } from "./state.ts";
+import { withheldFlag } from "../../election/solutions.ts";
 
 const inconclusiveMax = 4;
 export const evidenceMax = 3;
@@ -118,7 +119,8 @@ export function endElection(
   const { among, ...asked } = outcome;
   const kept = among && { unjudged: { ...among, onto, election: withoutBallots(election) } };
   const blocked: UnitState = { ...state, phase: { ...asked, ...kept } };
-  if (outcome.blamesEnvironment || outcome.question) return blocked;
+  if (outcome.blamesEnvironment || outcome.question || outcome.refusedBy === withheldFlag)
+    return blocked;
   return startRebrief(withEvidence(blocked, outcome.cause), outcome.cause, context);
 }
 

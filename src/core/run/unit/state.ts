@@ -137,6 +137,8 @@ export type UnitPhase =
       readonly question: Question | null;
       /** The diff of the best answer. */
       readonly draft: string | null;
+      /** As in `BlockedElection`. */
+      readonly refusedBy?: string;
       /** Its attempts are used up, and the last one failed in CI. */
       readonly failedInCi?: true;
       /** CI did not report in time. */

@@ -244,7 +244,7 @@ const switchingDraft = (first: Tree, current: () => AgentDraft): AgentDraft => (
   apply: (edits) => current().apply(edits),
   applyText: (text) => current().applyText(text),
   protectedPaths: () => current().protectedPaths(),
-  withheld: () => current().withheld(),
+  withheld: (isWanted) => current().withheld(isWanted),
   toolUses: () => current().toolUses(),
   failuresSeen: () => current().failuresSeen(),
   noteFailures: (count) => current().noteFailures(count),

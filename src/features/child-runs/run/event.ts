@@ -104,6 +104,8 @@ export interface ChildView {
   readonly overruled?: readonly Overruling[];
   /** What no person has accepted of its units and of those of its descendants, once it is done. */
   readonly doubts?: readonly Doubts[];
+  /** The workflows that it changes. */
+  readonly workflows?: readonly string[];
   /** The diffs of its refused edits of protected files, once it is done. */
   readonly withheld?: readonly string[];
   /** Requirements that it was given, and whose contracts people changed or removed. */

@@ -53,6 +53,7 @@ import {
 } from "./parallel-parts.ts";
 import { maintainerWordsOf } from "../../new-packages/run.ts";
 import { listedPart } from "../../backlog/run/parts.ts";
+import { changedWorkflowsOf, ciWithSecretsOf } from "../../../core/held-pushes/run.ts";
 
 /** The run after a fact about a child; one about another attempt changes nothing. */
 function applyChildEvent(run: Run, event: ChildEvent): Run {
@@ -241,6 +242,8 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
     },
     // CI that runs on the parent's run branch alone runs nowhere on the child's.
     ciRoute: ciRouteOf(run) === "final" ? "none" : started.ciRoute,
+    ...(started.notifies &&
+      changedWorkflowsOf(run)[0] && { workflowsWithSecrets: ciWithSecretsOf(run) }),
     seed: digest(`${started.seed}/${unit}/${state.attempt}`),
     parent: parentOf(run, unit),
     ...(stack && isAhead(run, unit) && { ahead: { stack } }),

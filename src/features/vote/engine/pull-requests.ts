@@ -61,7 +61,7 @@ function storable({ result, commits }: HeldVote, started: Started): HeldVote {
   const hasPart = (name: string) => name === on || isExamined || testsOf.includes(name);
   const isForeign = started.check?.pulls?.some((one) => one.isFork && hasPart(pullName(one)));
   const isFlagged = result.candidates.find(({ name }) => name === on)?.flags.some(isRiskyToRun);
-  const isHeld = !!isForeign || (isFlagged && ciWithSecretsOf(started).length > 0);
+  const isHeld = !!isForeign || (isFlagged && ciWithSecretsOf({ started, units: [] }).length > 0);
   const edits = JSON.stringify(commits ?? []);
   const mayPush = commits && !isHeld && edits.length <= editCharsMax && redact(edits) === edits;
   return { result: JSON.parse(redactedJson(result)) as VoteResult, ...(mayPush && { commits }) };

@@ -5,6 +5,7 @@ import {
   admitsBranch,
   ciRoute,
   matchesBranchPattern,
+  scriptsWithSecrets,
   startsAfterMerge,
   workflowsWithSecrets,
 } from "../../../../src/adapters/github/trigger/workflow-filters.ts";
@@ -186,4 +187,39 @@ it("finds the secrets of workflows that a started one calls, or that follow it",
   expect(workflowsWithSecrets(treeOf(Object.fromEntries(named)), branches).toSorted()).toEqual(
     ["after", "called"].map(pathOf),
   );
+});
+
+it.each([
+  ["push", "startsWith(github.ref, 'refs/tags/')", false],
+  ["[push, pull_request]", "${{ github.ref == 'refs/heads/main' && matrix.os == 'linux' }}", false],
+  ["[push, release]", "github.event_name == 'release' || github.ref_type == 'tag'", false],
+  ["pull_request", "always() && github.event_name == 'push'", false],
+  ["push", "github.event_name == 'push'", true],
+  ["push", "github.ref_type == 'tag' || github.actor == 'ann'", true],
+  ["push", "github.ref_type == 'tag' && false || true", true],
+  ["push", "!(true && github.ref_type == 'tag' && true)", true],
+  ["push", "contains(github.ref, 'release')", true],
+  ["push", "github.ref == 'refs/heads/quorum/7-abcd.u2-other'", true],
+  ["push", "failure()", true],
+  ["push", "github.repository == 'octo/hello'", true],
+  ["push", "${{ github.ref_type == 'tag' }}\n", true],
+  ["push", "${{ github.ref_type == 'tag' }} && ${{ true }}", true],
+  ["pull_request", "github.ref == 'refs/pull/12/merge'", true],
+  ["pull_request_target", "github.ref == 'refs/heads/main'", true],
+])("on %s, a job with secrets and the condition %j may run: %s", (on, condition, has) => {
+  const job = JSON.stringify({ if: condition, permissions: { "id-token": "write" } });
+  const tree = treeOf({ ".github/workflows/ci.yml": `on: ${on}\njobs: {a: ${job}, b: {}}\n` });
+  expect(workflowsWithSecrets(tree, branches)).toHaveLength(Number(has));
+});
+
+it("finds the scripts and actions that a workflow with secrets runs", () => {
+  const steps = "[{run: 'bash ci/deploy.sh && cat notes.txt'}, {uses: ./tools/login}]";
+  const tree = treeOf({
+    ".github/workflows/a.yml": `on: push\njobs: {a: ${deploying}, b: {steps: ${steps}}}`,
+    ".github/workflows/b.yml": "on: push\njobs: {a: {steps: [{run: ./lint.sh}]}}",
+    "ci/deploy.sh": "",
+    "lint.sh": "",
+    "notes.txt": "",
+  });
+  expect(scriptsWithSecrets(tree, branches)).toEqual(["ci/deploy.sh", "tools/login"]);
 });
