@@ -89,6 +89,8 @@ interface InWorkflows {
 export interface Setup {
   /** The toolchain's main program. */
   readonly program: string;
+  /** What else a plan may call it. */
+  readonly otherNames?: readonly string[];
   /** The actions that set it up. */
   readonly actions: RegExp;
   /** Their input for the version. */

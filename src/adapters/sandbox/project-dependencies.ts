@@ -157,14 +157,15 @@ export function openProjects(
 
     async run(given) {
       const job = withPrograms(withLibraryFiles(given));
-      const { project, signal } = job;
+      const { project, signal, toolchains } = job;
       if (project === undefined) return workshop.run(job, combineProvisions());
-      const { host, browser, covered, tasks, scope } = await plan(project, { signal });
+      const { host, browser, covered, tasks, scope } = await plan(project, { signal, toolchains });
       const served = await serve(project, { signal });
       if (signal?.aborted) return abortedOutcome;
       if (host.failure?.lasting === false) return unavailableOutcome(host.failure.because);
       if (served.failure?.lasting === false) return unavailableOutcome(served.failure.because);
       const provisions: Partial<Provision>[] = [
+        host.extra ?? {},
         host.provision,
         served.provision,
         { env: project.recipe?.env ?? {} },

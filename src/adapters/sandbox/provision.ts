@@ -110,9 +110,12 @@ export interface HostProvision extends PreparedNotes {
   readonly lacks: readonly PrepareFailure[];
   /** Why the recipe's packages are missing. */
   readonly failure: PrepareFailure | null;
+  /** The job's own toolchains, which no install sees. */
+  readonly extra?: Provision;
 }
 
 export interface HostingOptions {
+  readonly toolchains?: SandboxJob["toolchains"];
   readonly signal?: JobSignal | undefined;
   /** Tries again to get what was missing for earlier jobs. */
   readonly isRetried?: boolean;

@@ -3,6 +3,7 @@
 import type { Contract } from "../../features/contracts/model/contract.ts";
 import type { Package } from "../../languages/packages.ts";
 import type { ProjectName } from "../../languages/tooling.ts";
+import type { Toolchain } from "../recipe/toolchains.ts";
 
 export type Brief =
   | {
@@ -149,6 +150,12 @@ export interface Unit {
   readonly mayFixCode?: true;
   /** Users will see it in a browser, so its agents get the application. */
   readonly changesPage?: true;
+  /** It replaces the server. This command starts the application afterwards, on `$PORT`. */
+  readonly start?: string;
+  /** Its agents get these beside the recipe's. */
+  readonly toolchains?: readonly Toolchain[];
+  /** Why each of the others that the brief asked for cannot be had. */
+  readonly missingToolchains?: readonly string[];
   /** A command that writes committed files. It runs only in the sandbox, after each answer. */
   readonly generate?: string;
   /** The command that runs the tests once its protected files have changed. */

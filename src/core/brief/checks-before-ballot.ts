@@ -1,5 +1,6 @@
 // What is wrong with a proposed change before anything is run, in sentences for its author.
 import type { Package } from "../../languages/packages.ts";
+import { toolchainsMax } from "../recipe/toolchains.ts";
 import { parseStoredPath } from "../tree.ts";
 import {
   codePathsOf,
@@ -124,6 +125,12 @@ function unitMistakes(
       [unit.generate, unit.test].some((one = "") => one.length > commandCharsMax),
       `\`generate:\` and \`test:\` may have ${commandCharsMax} characters`,
     ],
+    [
+      (unit.start?.length ?? 0) > commandCharsMax,
+      `\`start:\` may have ${commandCharsMax} characters`,
+    ],
+    [unit.toolchains !== undefined && !bounds.runsCommands, "no `toolchain:` can be run here"],
+    [(unit.toolchains?.length ?? 0) > toolchainsMax, `it may name ${toolchainsMax} toolchains`],
     [
       !isChild(unit) && mixed.length > 0,
       `\`tests:\` may name only files that hold tests alone, not ${mixed.join(", ")}`,

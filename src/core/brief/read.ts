@@ -3,6 +3,7 @@
 import { readContract } from "../../features/contracts/model/parse-and-write.ts";
 import { parsePackage, type Package } from "../../languages/packages.ts";
 import { no, ok, type Result } from "../kernel.ts";
+import { parseToolchain, type Toolchain } from "../recipe/toolchains.ts";
 import { clipText } from "../text/clip.ts";
 import { readCount } from "../text/counts.ts";
 import {
@@ -25,7 +26,7 @@ const keys = [
   ["must", "stays", "quote", "call", "gives", "check", "measure", "contract"],
   ["sections", "unassigned"],
   ["facts", "command", "choice", "open", "likely", "or"],
-  ["generate", "test", "mechanical", "page"],
+  ["generate", "test", "start", "toolchain", "mechanical", "page"],
 ].flat();
 
 /**
@@ -97,7 +98,9 @@ function briefIn(text: string, given: readonly Requirement[]): Result<Brief, str
       if (!parsed.ok) return parsed;
       packages.push(parsed.value);
     }
-    const unit = unitOf(group, [...own, ...covered], units);
+    const sides = startAndToolchainsIn(group);
+    if (!sides.ok) return sides;
+    const unit = { ...unitOf(group, [...own, ...covered], units), ...sides.value };
     units.push(packages.length === 0 ? unit : { ...unit, packages });
   }
   return ok({
@@ -165,6 +168,25 @@ function measureOf(text: string): Measure | null {
     ) ?? [];
   const op = comparisons.find((one) => one === sign);
   return metric && op ? { metric, op, value: Number(number.replace(/[,_]/gu, "")) } : null;
+}
+
+function startAndToolchainsIn(
+  fields: readonly Field[],
+): Result<Pick<Unit, "start" | "toolchains">, string> {
+  const start = firstLine(stripFence(valueOf(fields, "start"))).replace(/\p{Cc}/gu, " ");
+  const named = valuesOf(fields, "toolchain")
+    .flatMap(entriesOf)
+    .filter(isSomething)
+    .flatMap((line) => line.split(",").map(stripFence));
+  const toolchains = new Set<Toolchain>();
+  for (const parsed of named.map(parseToolchain)) {
+    if (!parsed.ok) return parsed;
+    toolchains.add(parsed.value);
+  }
+  return ok({
+    ...(isSomething(start) && { start }),
+    ...(toolchains.size > 0 && { toolchains: [...toolchains] }),
+  });
 }
 
 const filesOf = (listed: readonly string[]) => listed.map((ref) => ref.replace(/\/\**$/u, ""));

@@ -53,6 +53,8 @@ export function termsOf(unit: Unit): readonly string[] {
     unit.onlyTests && !unit.mayFixCode && prompts("onlyTests"),
     generate && prompts("generator", { command: generate }),
     unit.test && prompts("testCommand", { command: unit.test }),
+    unit.start && prompts("start", { command: unit.start }),
+    unit.toolchains && prompts("toolchains", { names: unit.toolchains.join(", ") }),
     unit.duty?.kind === "refactoring"
       ? prompts("refactoring")
       : mechanical && prompts("mechanical", { files: mechanical }),

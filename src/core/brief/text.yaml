@@ -18,6 +18,13 @@ generator: >-
 testCommand: >-
   With the change, Quorum runs the tests by this command: {{command}}
 
+start: >-
+  After the change, this must start the application on the port in $PORT: {{command}}
+
+toolchains: >-
+  The shell and bash probes also have these commands, without the project's packages, to check that
+  the code runs on those versions; tests do not have them: {{names}}
+
 refactoring: >-
   Adapt the imports and tests in other files too.
 

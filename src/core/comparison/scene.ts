@@ -40,6 +40,10 @@ export const sceneHarness: Harness = {
   scriptOf: (setup) => asScene(setup),
 };
 
+/** Every row of a scene has this result if the application does not start. */
+export const isFailedStart = (result: string): boolean =>
+  result.startsWith("throws Error: The application does not listen");
+
 const [picturesMax, pictureBytesMax] = [6, 600_000];
 
 /** With those that have failed. */

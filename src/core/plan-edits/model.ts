@@ -132,6 +132,8 @@ function joinUnits(first: Unit, parts: readonly Unit[]): Unit {
   const [sections, packages] = [all((one) => one.sections), all((one) => one.packages)];
   const [open, readings] = [all((one) => one.open), all((one) => one.readings)];
   const choices = all((one) => one.choices);
+  const [toolchains, missing] = [all((one) => one.toolchains), all((one) => one.missingToolchains)];
+  const start = parts.findLast((one) => one.start)?.start;
   const generate = all((one) => (one.generate ? [one.generate] : [])).join(" && ");
   const mechanical = parts.reduce((sum, one) => sum + (one.mechanical ?? 0), 0);
   const { onlyTests: _, ...common } = first;
@@ -142,6 +144,9 @@ function joinUnits(first: Unit, parts: readonly Unit[]): Unit {
     ...common,
     ...(onlyTests && { onlyTests }),
     ...(parts.some((one) => one.changesPage) && { changesPage: true }),
+    ...(start && { start }),
+    ...(toolchains.length > 0 && { toolchains }),
+    ...(missing.length > 0 && { missingToolchains: missing }),
     ...(generate !== "" && { generate }),
     ...(mechanical > 0 && { mechanical }),
     title: parts.map(({ title }) => title).join("; "),

@@ -7,6 +7,7 @@ import { firstLine, readFields } from "../brief/fields.ts";
 import { briefText } from "../brief/text.ts";
 import type { AnswerOf } from "../election/election.ts";
 import { no, ok, type Result } from "../kernel.ts";
+import { toolchainsMax } from "../recipe/toolchains.ts";
 import { clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
 import type { AgentQuestion, Section } from "./question.ts";
@@ -60,7 +61,9 @@ export function askBrief(
     "",
     prompts("keysRule") +
       (bounds.runsCommands ? ` ${prompts("generateRule", { commandCharsMax })}` : ""),
-    ...(bounds.runsCommands ? [prompts("testRule")] : []),
+    ...(bounds.runsCommands
+      ? [prompts("testRule"), prompts("toolchainRule", { toolchainsMax })]
+      : []),
     ...(bounds.pageRule ? [bounds.pageRule] : []),
     prompts("openRule"),
     ...(bounds.awaitsApproval ? [prompts("readerRule")] : []),

@@ -60,6 +60,10 @@ testRule: >-
   Only if the issue replaces the test runner, and the test command names the old one: `test: pytest
   -v`, the command that runs the tests afterwards and names each.
 
+toolchainRule: >-
+  `toolchain: python 3.7` for each of at most {{toolchainsMax}} versions on which the issue says that
+  the code must run.
+
 packagesRule: >-
   Give a unit a line `package: {{packageForm}}` ({{manifests}}) for each of at most {{packagesMax}} packages
   that it adds or that get another version, so that its solvers have them installed. Add only what the

@@ -55,11 +55,17 @@ export function unitLines(unit: Unit): readonly string[] {
       : []),
     ...(unit.generate ? [`- Generator, run in the sandbox: ${code(unit.generate, 1000)}`] : []),
     ...(unit.test ? [`- **Test command** after the change: ${code(unit.test, 1000)}`] : []),
+    ...(unit.start ? [`- The application then starts with: ${code(unit.start, 1000)}`] : []),
+    ...list("Further toolchains", unit.toolchains ?? []),
+    ...missingToolchainLines(unit).map((line) => `- ${line}`),
     ...list("Sections", unit.sections ?? []),
     ...list("**New packages**", (unit.packages ?? []).map(formatPackage)),
     ...list("**Outdated tests** that are rewritten", unit.outdated),
   ];
 }
+
+export const missingToolchainLines = ({ missingToolchains = [] }: Unit): readonly string[] =>
+  missingToolchains.map((cause) => `**A toolchain is missing.** ${sentence(cause, 500)}`);
 
 /** A list of what must change and one of what must stay, in about `charsMax` characters at most. */
 export function requirementLists(

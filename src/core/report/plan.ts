@@ -13,7 +13,7 @@ import { codePathsOf, isChild, type Unit } from "../brief/brief.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { followsPlan } from "../run/early-solutions.ts";
 import { projectNames, type Run } from "../run/state.ts";
-import { briefMarkdown, decisionList } from "./brief.ts";
+import { briefMarkdown, decisionList, missingToolchainLines } from "./brief.ts";
 import { asksOf } from "./headline.ts";
 import { code, fitLines, folded, neutral, sentence } from "./markdown.ts";
 import { countUnfoldedWords } from "./medium.ts";
@@ -73,6 +73,7 @@ export function planComment(run: Run, { head, notes, details }: Frame): string {
       head,
       work,
       `${sizeSentence(units)} ${estimateSentence(run)}`,
+      ...new Set(units.flatMap(missingToolchainLines)),
       ...budgetNotes(run),
       ...targetMarkdown(run),
       ...plannedFilesText(run),
@@ -115,6 +116,11 @@ function permissions({ plan: { units } }: Run): readonly string[] {
       "Running in the sandbox",
       units.flatMap(({ generate }) => generate ?? []),
     ),
+    ...listed(
+      "Starting the changed application with",
+      units.flatMap(({ start }) => start ?? []),
+    ),
+    ...listed("Further toolchains", [...new Set(units.flatMap((unit) => unit.toolchains ?? []))]),
   ];
 }
 

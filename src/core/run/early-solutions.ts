@@ -71,13 +71,16 @@ function hasSolver(state: UnitState, n: number): boolean {
   return state.phase.kind !== "waiting" && state.phase.kind !== "child" && state.child === null;
 }
 
+/** An early solver has been told nothing of these. */
+const hasOwnMeans = (unit: Unit | undefined): boolean => Boolean(unit?.toolchains ?? unit?.start);
+
 /** Whether early solution `n` is due. */
 function lacksEarlySolution(run: Run, n: number): boolean {
   const { phase, plan, units } = run;
   if (run.merged > 0 || run.briefing.earlySolutions?.[n]?.attempt === run.briefing.attempt)
     return false;
-  // Its author lacks the plan's packages, so it stops before its next reply.
-  if (plan.units.some(({ packages }) => packages)) return false;
+  // Its author lacks what the plan provides, so it stops before its next reply.
+  if (plan.units.some((unit) => unit.packages || hasOwnMeans(unit))) return false;
   const isUnderWay = phase.kind === "units" && !plan.units.every(isChild);
   const isFirstTry = isUnderWay && units.every((one) => one.attempt === 1 && !hasSolver(one, n));
   const isEarly = phase.kind === "briefing" ? run.branch.head === null : isFirstTry;
@@ -121,7 +124,7 @@ export const continuationOf = (action: ActionOf<"sample">): ActionOf<"sample"> =
 /** Whether this solver of unit `i` is the agent that wrote an early solution, on the same files. */
 export function continuesEarlySolution(run: Run, i: number, { role, n }: Seat): boolean {
   const { attempt, phase, prepared } = run.units[i] ?? {};
-  if (phase?.kind !== "voting" || prepared) return false;
+  if (phase?.kind !== "voting" || prepared || hasOwnMeans(run.plan.units[i])) return false;
   const stack = stackOf(run, null);
   const isSameTree = stack ? stack === stackOf(run, i) : phase.onto === run.started.base.head;
   const hasSolved =

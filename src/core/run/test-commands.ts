@@ -1,5 +1,6 @@
 // The commands that test a run's changes, whether configured or detected.
 import { withJunitFiles } from "../test-output/junit.ts";
+import type { Tree } from "../tree.ts";
 import { testCommandFor } from "../verify/own-recipe.ts";
 import type { SandboxProject } from "../verify/sandbox-port.ts";
 import { setupWith, type TestCommand } from "../verify/test-command-order.ts";
@@ -10,21 +11,26 @@ import { ownSpendOf } from "./spend.ts";
 import type { Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
 
-/** The run's test command, or the one that fits the protected files of a job's project. */
-export function testOf(run: Run, project?: SandboxProject): TestCommand | undefined {
+/**
+ * The run's test command, or the one that fits the protected files of a job's project.
+ * @param first the run's first base, if the project's has moved on since.
+ */
+export function testOf(run: Run, project?: SandboxProject, first?: Tree): TestCommand | undefined {
   const [{ config, testSource, project: chosen }, test] = [run.started, testTermsOf(run)?.test];
   if (!test || !project) return test;
-  const terms = { settings: { ...config, testSource, project: chosen }, units: run.plan.units };
-  return testCommandFor(test, project.base.tree, project.manifests, terms);
+  const [settings, { tree }] = [{ ...config, testSource, project: chosen }, project.base];
+  const ofBase = first ? testCommandFor(test, first, tree, { settings }) : test;
+  return testCommandFor(ofBase, tree, project.manifests, { settings, units: run.plan.units });
 }
 
 /** Use this in place of `config.test` and `config.setup`. `test` is null while none is known. */
-export function commandsOf(run: Run, project?: SandboxProject) {
-  const [{ config }, found] = [run.started, testOf(run, project)];
+export function commandsOf(run: Run, project?: SandboxProject, first?: Tree) {
+  const [{ config }, found] = [run.started, testOf(run, project, first)];
   const test = found?.command ?? config.test;
   return {
     test: test && withJunitFiles(test),
     setup: setupWith(config.setup, found?.build ?? null),
+    script: found?.script,
   };
 }
 

@@ -4,6 +4,7 @@ import type { ToolCache } from "../../languages/testing.ts";
 import type { InstallOptions } from "../../languages/tooling.ts";
 import type { Result, Sha } from "../kernel.ts";
 import type { Recipe, Service } from "../recipe/recipe.ts";
+import type { Toolchain } from "../recipe/toolchains.ts";
 import type { Change, Tree } from "../tree.ts";
 
 /** One verification: a tree, the command that judges it, and what it may use. */
@@ -62,6 +63,8 @@ export interface SandboxJob {
   readonly registries?: readonly string[];
   /** Supplied besides the project's dependencies, or QUORUM_LIBRARY_PROBLEM says why not. */
   readonly library?: Library;
+  /** Commands besides the project's toolchains. One that cannot be had exits with 127. */
+  readonly toolchains?: readonly Toolchain[] | undefined;
   /** Languages whose `programs` folders are supplied in `.quorum-programs/`. */
   readonly programs?: readonly string[];
   /**

@@ -77,7 +77,11 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
   const [trees, images] = [openTrees(ports), openImages(ports)];
   const setups = openSetups(ports.journal, ports.setups);
   const shared = { ports, agents, spending, runs, now, trees, images, setups };
-  const sandboxOf = openRunSandboxes(ports.sandbox, (run, tree) => projectOf(run, trees, tree));
+  const sandboxOf = openRunSandboxes(
+    ports.sandbox,
+    (run, tree) => projectOf(run, trees, tree),
+    trees,
+  );
 
   function contextOf(loaded: LoadedRun, action: Action): ActionContext {
     const [{ run }, { signal }] = [loaded, loaded.work];

@@ -1,5 +1,5 @@
 // One agent's assignment: what it is shown, and how its answers are checked.
-import { setupHeading, type Unit } from "../../core/brief/brief.ts";
+import { codePathsOf, setupHeading, type Unit } from "../../core/brief/brief.ts";
 import { issueText } from "../../core/brief/issue.ts";
 import {
   choicesOf,
@@ -18,6 +18,7 @@ import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { isAmendment } from "../../core/pull-request/state.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
+import { isProtectedPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { testTermsOf } from "../../core/run/base-tests.ts";
 import { countEarlySolvers, readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -25,6 +26,7 @@ import { activeRevisionOf, isFollowUp } from "../../core/run/unit/revision.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
+import { hasOwnRecipe } from "../../core/verify/own-recipe.ts";
 import { answerText } from "../../core/decisions/model.ts";
 import { answersIn, listedDecisions } from "../../core/decisions/run/listed.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
@@ -51,6 +53,7 @@ import {
   unitSpecText,
 } from "../../features/specification/run.ts";
 import { specOf } from "../../features/specification/state.ts";
+import { withoutPrepared } from "../tree/trees.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 import type { CallModel, Workplace } from "./agents.ts";
 import { converseIn, type Dialogue, type OwnTerms, type Surroundings } from "./conversation.ts";
@@ -335,6 +338,20 @@ export function refsToRead({ files }: Pick<Unit, "files">): Pick<Unit, "files" |
   return { files: code.length > 0 ? code : files, context: [] };
 }
 
+const oldProgramSection: Section = ["the old program", prompts("oldProgram")];
+
+/** The unchanged code, for an agent whose unit may leave it without its dependencies. */
+function oldProgramOf({ draft, tree, opening }: AgentAssignment, context: AgentContext) {
+  const { run, index, unit, base } = context;
+  // The unit of an early solver is only a guess at the files.
+  if (index === null || !unit || !run.units[index] || opening || !searchesItself(context))
+    return undefined;
+  const before = (isFollowUp(run, index) && base) || withoutPrepared(context.tree);
+  const isPlanned = codePathsOf(unit).some((path) => isProtectedPath(path));
+  const own = draft?.tree() ?? tree?.() ?? context.tree;
+  return isPlanned || hasOwnRecipe(before, own) ? before : undefined;
+}
+
 /** The conversation of a sample in an election. */
 export async function converse(
   assignment: AgentAssignment,
@@ -344,8 +361,10 @@ export async function converse(
   onReply?: Surroundings["onReply"],
 ): Promise<Answer> {
   const { run, unit, tree, images = [] } = context;
+  const before = oldProgramOf(assignment, context);
   const surroundings: Surroundings = {
     ...context,
+    before,
     about: { task: assignment.task, unit, part: run.started.parent?.title ?? null, tree },
     limits: run.started.config.limits,
     ...(!assignment.opening && { guides: guideSection(assignment.task, context) }),
@@ -363,7 +382,7 @@ export async function converse(
       })
     : assignment.asked;
   const conditions = draft && !opening ? await conditionSections(context, draft) : [];
-  const sections = [...asked.sections, ...conditions];
+  const sections = [...asked.sections, ...conditions, ...(before ? [oldProgramSection] : [])];
   // An early solution is saved in the seat of the first unit's solver, who may get other work.
   const isFirstSolver =
     task.role === "code" && !context.index && (run.units[0]?.attempt ?? 1) === 1;

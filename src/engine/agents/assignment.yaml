@@ -13,3 +13,8 @@ wholeIssue: >-
 
 partOfIssue: >-
   Read in the issue what that takes. These of its words are this unit's:
+
+oldProgram: >-
+  A shell command that begins with the word `before` runs on the unchanged code with its old
+  dependencies, in a second workspace that keeps its own /tmp and servers but no edits, and leaves
+  its output in `.quorum-before.txt` in yours, so that you can compare the two programs.

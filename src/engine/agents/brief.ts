@@ -27,6 +27,7 @@ import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isSingle } from "../../core/pull-request/state.ts";
 import { isOffLimits, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import type { Toolchain } from "../../core/recipe/toolchains.ts";
 import { baseTrialOf, testTermsOf } from "../../core/run/base-tests.ts";
 import { followsPlan, writesEarlySolutions } from "../../core/run/early-solutions.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
@@ -66,7 +67,8 @@ import { isLeftToPerson } from "../../features/withheld-patches/run.ts";
 import { isInFolder } from "../../languages/manifests.ts";
 import type { Harness } from "../../languages/scripts.ts";
 import { languageOf } from "../../languages/table.ts";
-import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
+import { redact } from "../secrets.ts";
+import { allEnded, requireRan, type RunSandbox } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
 import {
   codeCharsFor,
@@ -402,7 +404,27 @@ async function tryBrief(brief: ChangeBrief, place: AgentContext) {
   ) {
     doubts.push(prompts("holdsAlready"));
   }
-  return { brief: { ...brief, requirements }, doubts };
+  const units = await allEnded(brief.units.map((unit) => tryToolchains(unit, place)));
+  return { brief: { ...brief, requirements, units }, doubts };
+}
+
+/** The plan says at once which toolchains cannot be had, and no agent is told of those. */
+async function tryToolchains(planned: Unit, { tree, sandbox }: Workplace): Promise<Unit> {
+  const { toolchains: wanted, ...unit } = planned;
+  if (!wanted || sandbox === null) return planned;
+  const [toolchains, missingToolchains]: [Toolchain[], string[]] = [[], []];
+  for (const name of wanted) {
+    const job = { tree, command: `${name} --version`, toolchains: [name], isUnbuilt: true };
+    const outcome = requireRan(await sandbox.command(job, 1));
+    const cause = redact(outcome.output.slice(outcome.setupChars ?? 0).trim());
+    if (outcome.kind !== "finished" || outcome.code !== 127) toolchains.push(name);
+    else missingToolchains.push(clipText(cause, 500));
+  }
+  return {
+    ...unit,
+    ...(toolchains[0] && { toolchains }),
+    ...(missingToolchains.length > 0 && { missingToolchains }),
+  };
 }
 
 /** Tells a mistyped call from one of a parser, which throws the same error for its input. */

@@ -39,7 +39,14 @@ import { messagesOf } from "../budget/tokens.ts";
 import { OutsideError } from "../ports.ts";
 import { publicFingerprint } from "../tree/digest.ts";
 import { tooLong, type CallModel, type Workplace } from "./agents.ts";
-import { openDraft, runCommand, type AgentDraft, type Shell, type Workspace } from "./workspace.ts";
+import {
+  openDraft,
+  releaseWorkspace,
+  runCommand,
+  type AgentDraft,
+  type Shell,
+  type Workspace,
+} from "./workspace.ts";
 
 /** Answers that the author of a large unit may hand in; each costs a run of the tests. */
 const answersMax = 6;
@@ -132,6 +139,7 @@ export interface Surroundings extends Pick<Workplace, "saved" | "onStep"> {
   /** Characters that the whole conversation may hold. */
   readonly room: number;
   readonly sandbox: Shell | null;
+  readonly before?: Workspace["before"];
   readonly guides?: Section;
   readonly images?: readonly Image[];
   lookUp(lines: readonly string[], files: Tree, charsMax: number): Promise<string>;
@@ -224,7 +232,7 @@ export async function converseIn<Result extends AnyResult>(
       await save();
     }
   } finally {
-    if (progress.hasRun) await workspace?.sandbox.release(workspace.name);
+    if (progress.hasRun && workspace) await releaseWorkspace(workspace);
   }
 }
 
@@ -238,7 +246,7 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
   const shellSeconds = commandLimitMs(limits) / 1000;
   // Null where the agent can only read.
   const workspace: Workspace | null = mayRun
-    ? { name: terms.workspace, draft, sandbox, limitSeconds: shellSeconds }
+    ? { name: terms.workspace, draft, sandbox, limitSeconds: shellSeconds, before: context.before }
     : null;
   const own: ToolName[] = ownTools.filter((name) => assignment.tools?.[name]);
   if (assignment.draft && !own.includes("try")) own.unshift("edit");

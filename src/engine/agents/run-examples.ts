@@ -8,6 +8,7 @@ import type { ActionOf } from "../../core/run/action.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Harness } from "../../languages/scripts.ts";
+import { withoutPrepared } from "../tree/trees.ts";
 import type { Workplace } from "./agents.ts";
 import { observeSteadily, type Side } from "./examining/run-probes.ts";
 import { runAuthorsTests } from "./solving/tests.ts";
@@ -47,7 +48,9 @@ export async function runOnVersion(
   assert(unit !== undefined && sandbox !== null, "only a planned unit is observed, in a sandbox");
   const [code, harness] = [version?.edits ?? [], harnessOf(tree, unit)];
   const script = harness ? examplesScript(harness, requirementsOf(run, action.unit)) : "";
-  const shown = harness && cellsOf({ tree, sandbox }, harness, treeAfterEdits(tree, code), script);
+  const today = { tree: withoutPrepared(tree), sandbox };
+  const observed = version ? treeAfterEdits(tree, code) : today.tree;
+  const shown = harness && cellsOf(today, harness, observed, script);
   const runs = suites.map((suite) => runAuthorsTests({ ...place, sandbox }, unit, code, suite));
   const [cells, tried] = await Promise.all([shown, Promise.all(runs)]);
   return {

@@ -1,5 +1,6 @@
 // An agent's workspace: its draft, which holds the edits that it wrote as text and those that its
 // commands made, and what it is told about each command.
+import { digest } from "../../core/kernel.ts";
 import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { editCharsMax, vendoredCharsMax, type Edit } from "../../core/patch/edit.ts";
@@ -11,7 +12,9 @@ import { isVendoredFile } from "../../core/red-flags/whole-files.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { selectPaths, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
+import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { joinWithheld, withholdChanges } from "../../features/withheld-patches/model.ts";
+import { withFiles } from "../../languages/supervisor.ts";
 import { requireRan, type EndedOutcome, type RunSandbox } from "../verification/sandbox.ts";
 import { countFailures, outdatesTests, runsTests } from "./solving/postponed-try.ts";
 
@@ -209,6 +212,10 @@ export interface Workspace {
   readonly draft: AgentDraft;
   readonly sandbox: Shell;
   readonly limitSeconds: number;
+  /** The unchanged code, for commands that begin with the word `before`. */
+  readonly before?: Tree | undefined;
+  /** What the last of those printed; present once their workspace has been used. */
+  printedBefore?: string;
   /** The lines of the latest output that was cut, so that a slow command need not run again. */
   cut?: readonly string[];
 }
@@ -222,13 +229,10 @@ export async function runCommand(
   command: string,
   { charsMax, hasRun }: { readonly charsMax: number; readonly hasRun: boolean },
 ): Promise<{ readonly text: string; readonly hasFailed: boolean }> {
-  const { name, draft, sandbox, limitSeconds } = workspace;
+  const { draft, limitSeconds } = workspace;
   const from = /^\s*read-on (\d+)\s*$/u.exec(command)?.[1];
   if (from) return { text: readOn(workspace.cut, Number(from), charsMax), hasFailed: false };
-  const result = await sandbox.shell(name, draft.tree(), command, {
-    start: draft.first,
-    installsFrom: draft.installsFrom?.() ?? draft.first,
-  });
+  const result = await runOnEitherSide(workspace, command);
   // The agent's own files can be what does not fit, and only it can remove them.
   if (result.kind === "unavailable" && result.lasting && draft.edits().length > 0) {
     return { text: `[Not run: ${result.because}]`, hasFailed: true };
@@ -249,8 +253,43 @@ export async function runCommand(
   if (output.length > charsMax) workspace.cut = output.split("\n");
   const text = [cutOutput(output, charsMax), ...notes].join("\n").trim();
   const hasFailed = outcome.kind === "limit" || outcome.code !== 0;
-  if (runsTests(command)) draft.noteFailures(hasFailed || undone[0] ? null : countFailures(output));
+  if (runsTests(command) && !beforeWord.test(command))
+    draft.noteFailures(hasFailed || undone[0] ? null : countFailures(output));
   return { text: text || "[No output.]", hasFailed };
+}
+
+const beforeWord = /^\s*before(?:\s*(?:;|&&)\s*|\s+)/u;
+/** The two workspaces share no folder, so this file lets the agent compare their answers. */
+const beforeFile = ".quorum-before.txt";
+const beforeCharsMax = 2_000_000;
+const oldName = ({ name }: Workspace): string => digest(`${name} before`);
+
+async function runOnEitherSide(workspace: Workspace, command: string): Promise<SandboxOutcome> {
+  const { name, draft, sandbox, before, printedBefore } = workspace;
+  if (before && beforeWord.test(command)) {
+    workspace.printedBefore ??= "";
+    const [text, trees] = [
+      command.replace(beforeWord, ""),
+      { start: before, installsFrom: before },
+    ];
+    const outcome = await sandbox.shell(oldName(workspace), before, text, trees);
+    if (outcome.kind === "unavailable") return outcome;
+    workspace.printedBefore = clipText(outcome.output.slice(outcome.setupChars), beforeCharsMax);
+    const files = { changes: [], leftOut: [], isNew: false };
+    return { ...outcome, files: { ...outcome.files, ...files } };
+  }
+  const own = draft.tree();
+  const tree = printedBefore === undefined ? own : withFiles(own, { [beforeFile]: printedBefore });
+  const trees = { start: draft.first, installsFrom: draft.installsFrom?.() ?? draft.first };
+  const outcome = await sandbox.shell(name, tree, command, trees);
+  if (outcome.kind === "unavailable" || !outcome.files) return outcome;
+  const changes = outcome.files.changes.filter(({ path }) => path !== beforeFile);
+  return { ...outcome, files: { ...outcome.files, changes } };
+}
+
+export async function releaseWorkspace(workspace: Workspace): Promise<void> {
+  await workspace.sandbox.release(workspace.name);
+  if (workspace.printedBefore !== undefined) await workspace.sandbox.release(oldName(workspace));
 }
 
 /** The sandbox knows what the tests' build rewrites, but nothing about another build. */

@@ -2,9 +2,10 @@
 // A command that ran on a tree is not run there again.
 import { assert, ok } from "../../core/kernel.ts";
 import { isSingle, mergedBaseOf } from "../../core/pull-request/state.ts";
+import { recipeForTree } from "../../core/verify/recipe-for-tree.ts";
 import { testTermsOf } from "../../core/run/base-tests.ts";
 import type { Run } from "../../core/run/state.ts";
-import { commandsOf, testOf } from "../../core/run/test-commands.ts";
+import { commandsOf } from "../../core/run/test-commands.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { samplePart, withoutSetAside } from "../../core/verify/affected-tests.ts";
 import type {
@@ -20,7 +21,8 @@ import {
   testLimitMs,
 } from "../../core/verify/time-limits.ts";
 import { runScene, type SceneSite } from "../../features/application/engine/scenes.ts";
-import { withApplication } from "../../features/application/model.ts";
+import { plannedStartOf } from "../../features/application/engine/start.ts";
+import { withApplicationOf } from "../../features/application/model.ts";
 import { applicationOf } from "../../features/application/run.ts";
 import { Aborted } from "../loop/loaded-run.ts";
 import { approvedManifestsFor } from "../tree/installed-trees.ts";
@@ -79,6 +81,7 @@ export interface ActionSandbox extends RunSandbox {
 export function openRunSandboxes(
   sandbox: Sandbox | null,
   projectOf?: (run: Run, tree: Tree) => Promise<SandboxProject>,
+  commits?: Pick<Trees, "at" | "forAgents">,
 ): (
   run: Run,
   tested: () => void,
@@ -165,13 +168,19 @@ export function openRunSandboxes(
     });
     const testMs = testLimitMs(limits, test);
     const commandMs = commandLimitMs(limits);
+    async function recipeOf(tree: Tree) {
+      const project = await projectOf?.(run, tree);
+      const { head } = run.started.base;
+      const first = project?.base.head === head ? undefined : await commits?.at(run, head);
+      return { project, ...commandsOf(run, project, first) };
+    }
     async function shared(tree: Tree, installsFrom = tree) {
-      const project = await projectOf?.(run, installsFrom);
-      return { tree, setup: commandsOf(run, project).setup, signal, ...(project && { project }) };
+      const { project, setup } = await recipeOf(installsFrom);
+      return { tree, setup, signal, ...(project && { project }) };
     }
     const testJob = async (text: string, tree: Tree, scope: TestScope): Promise<SandboxJob> => ({
       ...(await shared(withoutSetAside(isPart(scope) ? tree : withSampledSuite(tree, run), test))),
-      command: commandsOf(run, await projectOf?.(run, tree)).test ?? text,
+      command: (await recipeOf(tree)).test ?? text,
       printsReport: true,
       limitMs: test?.time?.limitMs ?? testMs,
       // If the suite is too long, no run of the whole follows to show a broken build.
@@ -179,12 +188,14 @@ export function openRunSandboxes(
       ...(isAlone(scope) && { isExclusive: true }),
     });
     const application = applicationOf(run);
+    const toolchains = [...new Set(run.plan.units.flatMap((unit) => unit.toolchains ?? []))];
+    const planned = toolchains[0] && { toolchains };
     const probe: SceneSite["run"] = (job, time) =>
       runOnce({ ...job, signal }, time, { ...of("part"), isCommand: true });
     const own: ActionSandbox = {
       probe,
       async scriptOf(tree) {
-        const script = run.baseTests.findings && testOf(run, await projectOf?.(run, tree))?.script;
+        const script = run.baseTests.findings && (await recipeOf(tree)).script;
         return script && { ...script, run: own.step };
       },
       async install(tree) {
@@ -213,14 +224,23 @@ export function openRunSandboxes(
         if (isScene) {
           assert(!!application && !!projectOf, "a scene has an application");
           const site = { application, settings: run.started.config, run: probe };
-          return runScene({ ...site, projectOf: (one) => projectOf(run, one) }, job.tree, time);
+          const startOf = async (one: Tree) => commits && plannedStartOf(run, commits, one);
+          return runScene(
+            { ...site, startOf, projectOf: (one) => projectOf(run, one) },
+            job.tree,
+            time,
+          );
         }
         const usualMs = limits.scriptSeconds * 1000 + 2 * (run.baseTests.findings?.buildMs ?? 0);
         const limitMs = isPatient ? slowMachineFactor * usualMs : usualMs;
         const build = isUnbuilt ? { setup: run.started.config.setup } : { buildsOnDemand: true };
         const use = { ...of("part"), isCommand: true };
-        const terms = await shared(job.tree, installsFrom);
-        return runOnce({ ...job, ...terms, ...build, limitMs }, time, use);
+        const terms = { ...(await shared(job.tree, installsFrom)), ...build, limitMs };
+        return runOnce(
+          { ...(job.programs?.includes("shell") && planned), ...job, ...terms },
+          time,
+          use,
+        );
       },
       async step(command, tree, time, base) {
         // The base's time says nothing about what its script does besides the tests.
@@ -256,9 +276,18 @@ export function openRunSandboxes(
         };
         const terms = await shared(withoutSetAside(tree, test), trees?.installsFrom);
         const job = { ...terms, command: text, workspace };
-        const project = job.project && application && withApplication(job.project, application);
+        const from = trees?.installsFrom ?? tree;
+        const project =
+          job.project &&
+          application &&
+          withApplicationOf(from, job.project, application, run.started.config);
         return leaveOutSetAside(
-          await runJob(sandbox, { ...job, ...(project && { project }), limitMs: commandMs }),
+          await runJob(sandbox, {
+            ...job,
+            ...planned,
+            ...(project && { project }),
+            limitMs: commandMs,
+          }),
           test?.setAside,
         );
       },
@@ -313,7 +342,11 @@ export async function runJob(sandbox: Sandbox, job: SandboxJob): Promise<Sandbox
 }
 
 /** The project of every job that a run starts on a tree. */
-export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<SandboxProject> {
+export async function projectOf(
+  run: Run,
+  trees: Pick<Trees, "at">,
+  of: Tree,
+): Promise<SandboxProject> {
   const { repository, base, config, project: chosen } = run.started;
   assert(repository !== null, "a run with a sandbox has a repository");
   // Other issues of a backlog may have added packages while this one waited.
@@ -321,13 +354,21 @@ export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<Sandb
   // A pull request that is kept up to date needs the dependencies of the base that it has.
   const head = mergedBaseOf(run) ?? first;
   const tree = await trees.at(run, head);
-  const recipe = testTermsOf(run)?.recipe ?? run.started.inheritedRecipe;
-  const project = {
-    ...baseProject(repository, { head, tree }, config, chosen?.path),
-    ...(recipe && { recipe }),
-  };
+  const found = testTermsOf(run)?.recipe ?? run.started.inheritedRecipe;
   const manifests = await approvedManifestsFor(run, trees, tree, of);
-  if (manifests !== tree) return { ...project, manifests };
+  const plain = { ...baseProject(repository, { head, tree }, config, chosen?.path), manifests };
+  const recipe =
+    found?.toolchains || found?.install
+      ? recipeForTree(
+          found,
+          await trees.at(run, base.head),
+          { ...plain, recipe: found },
+          of,
+          config.recipe,
+        )
+      : found;
+  const project = { ...plain, ...(recipe && { recipe }) };
+  if (manifests !== tree) return project;
   // A run from before toolchain detection keeps the Node that its recorded results come from.
   const { kind, findings, withoutCode } = run.baseTests;
   if (kind !== "due" && kind !== "unusable" && !findings && !withoutCode)

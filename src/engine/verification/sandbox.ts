@@ -55,7 +55,7 @@ export interface RunSandbox {
   command(
     job: Pick<
       SandboxJob,
-      "tree" | "command" | "library" | "programs" | "isDispensable" | "cache"
+      "tree" | "command" | "library" | "programs" | "isDispensable" | "cache" | "toolchains"
     > & {
       readonly isUnbuilt?: boolean;
       readonly isScene?: true;
@@ -127,7 +127,8 @@ export function jobKey(job: SandboxJob, identify = treeDigest): string {
     identify(project.manifests),
   ];
   const maySkipSetup = Boolean((setup || job.wantsBuild) && job.buildsOnDemand);
-  return JSON.stringify([command, setup, maySkipSetup, limitMs, identify(tree), given]);
+  const terms = [command, setup, maySkipSetup, limitMs, identify(tree), given];
+  return JSON.stringify([...terms, ...(job.toolchains ?? [])]);
 }
 
 /** Like `Promise.all`, but fails only once all have ended, so that no job outlives its caller. */

@@ -1,6 +1,8 @@
 // Applications: what is known of how one starts, and the pictures of a change.
 import { z } from "zod";
+import { recipeForTree } from "../../core/verify/recipe-for-tree.ts";
 import { portOf, type Recipe } from "../../core/recipe/recipe.ts";
+import type { Tree } from "../../core/tree.ts";
 import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
 import { applicationShape, type Application } from "./settings.ts";
 
@@ -40,3 +42,12 @@ export function withApplication(project: SandboxProject, application: Applicatio
   };
   return { ...project, recipe };
 }
+
+/** The same for a tree that may have outdated the application's versions or its install. */
+export const withApplicationOf = (
+  tree: Tree,
+  project: SandboxProject,
+  application: Application,
+  { application: chosen }: { readonly application?: Application | undefined },
+): SandboxProject =>
+  withApplication(project, recipeForTree(application, project.base.tree, project, tree, chosen));

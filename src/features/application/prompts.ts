@@ -1,5 +1,6 @@
 // What agents are told about applications, and how the setup agent's recipes are read.
 import { stringify } from "yaml";
+import { commandCharsMax } from "../../core/brief/checks-before-ballot.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { openPrompts } from "../../core/text/templates.ts";
@@ -12,7 +13,7 @@ import { applicationShape, type Application } from "./settings.ts";
 const prompts = openPrompts("src/features/application/prompts.yaml");
 
 export const applicationTexts = {
-  pageRule: prompts("pageRule"),
+  pageRule: prompts("pageRule", { commandCharsMax }),
   noPictures: prompts("noPictures"),
   forEditor: prompts("forEditor"),
 };

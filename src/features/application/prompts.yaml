@@ -2,7 +2,9 @@
 
 pageRule: >-
   `page: yes` for a unit whose change users will see or use in a browser, in a web application that
-  this repository itself serves. Its agents then get that application running.
+  this repository itself serves. Its agents then get that application running. Only if a unit
+  replaces its server or the way it starts: `start: uvicorn app:app --port $PORT`, a line of at most
+  {{commandCharsMax}} characters that afterwards migrates any data and serves.
 
 # The setup agent, which never sees an issue.
 
@@ -59,6 +61,7 @@ scenes: |-
   await look("The form", page.locator("form"));  // a row on whether the page fits, and for you its picture and accessibility tree. Without a locator, the screen
   await phone(); await desktop(); sh("tail /tmp/application.log")
   A row also shows errors of the console and the server. A step that fails within 5 seconds spoils the next row, and the scene goes on. A scene takes at most 6 pictures, and each costs as much as 100 lines.
+  A patch that does not start has a fault, unless the issue replaces what `start` runs and the unit names no new command. Then start it in your shell.
   Your shell has the recipe's services, and what you start there with & stays up between commands.
 
 forSolvers: >-

@@ -1,12 +1,13 @@
 // What people read and see of an application: the pictures, and what agents could not see.
 import { isScene } from "../../core/comparison/harness.ts";
+import { isFailedStart } from "../../core/comparison/scene.ts";
 import type { PictureAddress, Pictures } from "../../core/editor/model/description.ts";
 import { winnersIn } from "../../core/report/evidence.ts";
 import { onGitHub, sentenceIn, type Medium } from "../../core/report/medium.ts";
 import type { Run } from "../../core/run/state.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { latestDescriptionOf } from "../../core/editor/run.ts";
-import { showsPictures } from "./run.ts";
+import { needsApplication, showsPictures } from "./run.ts";
 
 /** The scenes that take the pictures of unit `i`, or of the whole run. The latest comes first. */
 export const picturedScenesIn = (run: Run, i: number | undefined): readonly string[] => [
@@ -60,15 +61,20 @@ function missingPictureSentences(run: Run, i: number | undefined, medium: Medium
 export function pageSentences(run: Run, i: number | undefined, medium: Medium): readonly string[] {
   const search = run.baseTests.findings?.search;
   const ofPages = run.plan.units.flatMap((unit, j) =>
-    j === (i ?? j) && unit.changesPage ? j : [],
+    j === (i ?? j) && needsApplication(unit) ? j : [],
   );
   if (search?.because && ofPages.length > 0)
     return [`No agent saw the page. ${sentenceIn(medium, search.because)}`];
-  const changesPage = ofPages.some((j) => winnersIn(run, j).length > 0);
+  const last = winnersIn(run, i).findLast(({ examined }) => examined?.usedPage);
+  if (last?.changed.some(({ after }) => isFailedStart(after)))
+    return ["No agent saw the page after this change, because the application did not start."];
+  const solved = ofPages.filter((j) => winnersIn(run, j).length > 0);
+  const changesPage = solved.some((j) => run.plan.units[j]?.changesPage);
   const wasUsed = winnersIn(run, i).some(
     ({ examined }) => examined?.usedPage ?? examined?.pictured ?? examined?.probes.some(isScene),
   );
-  if (!wasUsed) return changesPage ? ["No agent saw the page while checking this change."] : [];
+  if (!wasUsed)
+    return solved.length > 0 ? ["No agent saw the page while checking this change."] : [];
   const [blind] = run.features.linkedMaterial?.unseenImages.inScenes ?? [];
   const owesPictures = changesPage && showsPictures(run) && !picturedSceneIn(run, i);
   return [

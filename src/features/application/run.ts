@@ -1,4 +1,5 @@
 // When a run looks for the way to start its application, and what it knows of it.
+import type { Unit } from "../../core/brief/brief.ts";
 import type { TimedAction } from "../../core/run/action.ts";
 import { withBaseFindings } from "../../core/run/base-tests.ts";
 import type { EventOf } from "../../core/run/event.ts";
@@ -16,12 +17,15 @@ export const applicationOf = (run: Run) =>
 export const maySeePages = (run: Run): boolean =>
   usesSandbox(run) && Boolean(run.started.hasSetupAgent ?? run.started.config.application);
 
+export const needsApplication = ({ changesPage, start }: Unit): boolean =>
+  Boolean(changesPage ?? start);
+
 /** Agents wait for the search, which costs less than work that nobody has seen. */
 export const awaitsApplication = (run: Run): boolean =>
   run.baseTests.findings !== undefined &&
   !run.baseTests.findings.search &&
   maySeePages(run) &&
-  run.plan.units.some((unit) => unit.changesPage);
+  run.plan.units.some(needsApplication);
 
 /** It begins beside the approval, because later runs can use its result anyway. */
 export const applicationActions = (run: Run): readonly TimedAction[] =>

@@ -3,10 +3,13 @@
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
 import { budgetLimits } from "../../core/run/spend.ts";
+import type { Started } from "../../core/run/started.ts";
 import { budgetOf, type Run } from "../../core/run/state.ts";
+import { testOf } from "../../core/run/test-commands.ts";
 import type { ActionContext, Performer } from "../../engine/actions/context.ts";
 import { writeGate } from "../../engine/actions/gate.ts";
 import { retryUntilLoaded } from "../../engine/journal/fold.ts";
+import { projectOf } from "../../engine/verification/run-sandbox.ts";
 import { completePartPoll, openPart, readPartMaterial, steerPart } from "../backlog/engine.ts";
 import { issueOfPart, listedPart } from "../backlog/run/parts.ts";
 import { withMissingWork } from "../../engine/actions/final-pull-request.ts";
@@ -42,7 +45,7 @@ export const startChild: Performer<"startChild"> = async ({ unit, attempt }, con
   const finished = earlier && (await retryUntilLoaded(() => runs.read(earlier)));
   const repairs = finished && repairOf(finished, cause);
   const started = {
-    ...childStart(run, unit, issue, now()),
+    ...(await withOwnRecipe(childStart(run, unit, issue, now()), context)),
     ...material,
     ...(repairs && { repairs }),
   };
@@ -53,6 +56,20 @@ export const startChild: Performer<"startChild"> = async ({ unit, attempt }, con
   const { base } = runs.read(started.run)?.started ?? started;
   return [{ kind: "childStarted", at: now(), unit, attempt, run: started.run, base: base.head }];
 };
+
+/** Earlier work may have changed the test runner or a toolchain, and the child's base has that. */
+async function withOwnRecipe(child: Started, { run, trees }: ActionContext): Promise<Started> {
+  if (!child.inheritedTest || child.base.head === run.started.base.head) return child;
+  const project = await projectOf(run, trees, await trees.at(run, child.base.head));
+  const first = await trees.at(run, run.started.base.head);
+  const merged = run.plan.units.filter((_, i) => run.units[i]?.phase.kind === "merged");
+  return {
+    ...child,
+    inheritedTest:
+      testOf({ ...run, plan: { units: merged } }, project, first) ?? child.inheritedTest,
+    ...(project.recipe && { inheritedRecipe: project.recipe }),
+  };
+}
 
 function plannedIssueOf(run: Run, unit: number, number: number) {
   const { title, text: body } = childIssue(run, unit);

@@ -170,6 +170,7 @@ export const testing: Testing = {
     setups: [
       {
         program: "go",
+        otherNames: ["golang"],
         actions: /\/setup-go$/u,
         input: "go-version",
         images: /^golang$/u,

@@ -79,13 +79,20 @@ export const testing: Testing = {
     setups: [
       {
         program: "java",
+        otherNames: ["jdk"],
         actions: /\/setup-java$/u,
         input: "java-version",
         images: /^(?:eclipse-temurin|openjdk|amazoncorretto)$/u,
         // Java 8 calls itself 1.8.
         release: /^(?:1\.)?(\d{1,3})\b/u,
       },
-      { program: "mvn", actions: /\/setup-maven$/u, input: "maven-version", allowsNewer: "always" },
+      {
+        program: "mvn",
+        otherNames: ["maven"],
+        actions: /\/setup-maven$/u,
+        input: "maven-version",
+        allowsNewer: "always",
+      },
       {
         program: "gradle",
         actions: /\/(?:setup-gradle|gradle-build-action)$/u,

@@ -45,6 +45,7 @@ export const testing: Testing = {
     setups: [
       {
         program: "node",
+        otherNames: ["node.js", "nodejs"],
         actions: /\/setup-node$/u,
         input: "node-version",
         images: /^node$/u,

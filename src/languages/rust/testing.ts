@@ -173,6 +173,7 @@ export const testing: Testing = {
     setups: [
       {
         program: "cargo",
+        otherNames: ["rust"],
         actions: /rust-toolchain$|^actions-rs\/toolchain$/u,
         input: "toolchain",
         images: /^rust$/u,

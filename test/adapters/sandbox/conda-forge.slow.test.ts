@@ -6,6 +6,7 @@ import type { InstallSettings } from "../../../src/adapters/sandbox/install/regi
 import { platform } from "../../../src/adapters/sandbox/micromamba.ts";
 import { assert, ok } from "../../../src/core/kernel.ts";
 import type { Recipe } from "../../../src/core/recipe/recipe.ts";
+import type { Toolchain } from "../../../src/core/recipe/toolchains.ts";
 import type { SandboxProject } from "../../../src/core/verify/sandbox-port.ts";
 import { write } from "../../cli/halves.ts";
 import { micromamba, printing, tinyChannel } from "./channel.ts";
@@ -40,8 +41,8 @@ async function open(install: InstallSettings, version = "2.0.0") {
   assert(prepare !== undefined, "the sandbox prepares projects");
   return {
     prepare,
-    output: async (project: SandboxProject, command: string) =>
-      finished(await sandbox.run(job(command, { project }))).output,
+    output: async (project: SandboxProject, command: string, toolchains?: readonly Toolchain[]) =>
+      finished(await sandbox.run(job(command, { project, toolchains }))).output,
   };
 }
 
@@ -64,6 +65,23 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
     const second = await open(settings({ QUORUM_MICROMAMBA: "/usr/bin/false" }));
     expect(await second.output({ ...project, id: "other/one" }, "node")).toBe("node 3.2.0\n");
     expect(requests).toEqual([]);
+  });
+
+  it("gives a job further toolchains by their names, in exactly that version", async () => {
+    const { output } = await open((await tinyChannel(nodes)).settings());
+    const names = ["node2", "node5", "node3.1", "node4"] as Toolchain[];
+    const command = `node; ${names.join("; ")}; echo $?`;
+    expect(
+      (await output(projectOf({ toolchains: { node: "3" } }), command, names)).split("\n"),
+    ).toEqual([
+      "node 3.2.0",
+      "host 2.0.0",
+      "node 5.0.0",
+      "node 3.1.0",
+      "This machine has no Node 4. conda-forge has no nodejs 4 for this machine.",
+      "127",
+      "",
+    ]);
   });
 
   it("does not mount a link that took the place of an environment", async () => {

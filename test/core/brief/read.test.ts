@@ -36,6 +36,20 @@ describe("a brief", () => {
     expect(read(text)).toEqual(read(plain));
   });
 
+  it("names further toolchains, and the command that starts the application", () => {
+    const lines = "toolchain: Python 3.7, `node18`\ntoolchain: rust 1.70\nstart: `serve -p $PORT`";
+    expect(read(plain + lines)).toMatchObject({
+      units: [{ toolchains: ["python3.7", "node18", "cargo1.70"], start: "serve -p $PORT" }],
+    });
+  });
+
+  it.each(["python", "python 3", "cobol 85", "python >=3.7", "node 18; id", "constructor 1"])(
+    "cannot name the toolchain %j",
+    (text) => {
+      expect(readBrief(`${plain}toolchain: ${text}`, [])).toMatchObject({ ok: false });
+    },
+  );
+
   it.each([
     "a.js, b.js",
     "`a.js`, `b.js`",

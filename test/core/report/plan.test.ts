@@ -21,6 +21,13 @@ const unfolded = (comment: string): string =>
     .replace(/<!--.*-->\n\n/u, "")
     .replace(/<details><summary>(.*?)<\/summary>[^]*?<\/details>/gu, "▸$1");
 
+it("shows the application's new start and further toolchains", () => {
+  const lines = "start: uvicorn app:app --port $PORT\ntoolchain: python 3.7";
+  const shown = unfolded(commentFor(`unit: Move\ndoes: It moves.\nfiles: app.py\n${lines}`));
+  expect(shown).toContain("application with: `uvicorn app:app --port $PORT`.");
+  expect(shown).toContain("toolchains: `python3.7`.");
+});
+
 it("describes a small fix", () => {
   const comment = commentFor(`unit: Round negative halves away from zero
 does: Refunds will round like charges, so the two cancel out.

@@ -1,6 +1,7 @@
 // What a pull request says and shows of an application.
 import { expect, it } from "vitest";
 import type { Pictures } from "../../../src/core/editor/model/description.ts";
+import type { ChangedRow } from "../../../src/core/election/examination.ts";
 import { onGitHub } from "../../../src/core/report/medium.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
@@ -26,7 +27,11 @@ it("looks for no application if no unit changes a page", async () => {
 });
 
 /** The run as if the application had started, and as if its patch had been examined like this. */
-async function examinedWith(more: object, pictures?: Pictures): Promise<Run> {
+async function examinedWith(
+  more: object,
+  pictures?: Pictures,
+  changed: readonly ChangedRow[] = [],
+): Promise<Run> {
   const run = (await playedWithoutBrowser()).run();
   const search = { inputs: "", application: { start: "serve", port: 8000 } };
   const { findings } = run.baseTests;
@@ -36,7 +41,7 @@ async function examinedWith(more: object, pictures?: Pictures): Promise<Run> {
     const examined = { isComplete: true, isVotedOn: true, findings: [], decisions: [], probes: [] };
     const phase = {
       ...state.phase,
-      ...(won && { won: { ...won, examined: { ...examined, ...more } } }),
+      ...(won && { won: { ...won, changed, examined: { ...examined, ...more } } }),
     };
     const description = { parts: [], told: [], work: "", ...(pictures && { pictures }) };
     return { ...state, phase, description };
@@ -59,6 +64,13 @@ it.each<[object, Pictures | undefined, readonly string[]]>([
   ],
 ])("says what is missing after an examination with %j", async (more, pictures, sentences) => {
   expect(pageSentences(await examinedWith(more, pictures), 0, onGitHub)).toEqual(sentences);
+});
+
+it("does not claim that a page was used whose application did not start", async () => {
+  const after = "throws Error: The application does not listen on port 8000 after `serve`";
+  const row = { input: "The list", today: "'a'", after, kind: "asked", why: "" } as const;
+  const run = await examinedWith({ usedPage: true }, undefined, [row]);
+  expect(pageSentences(run, 0, onGitHub)).toEqual([expect.stringContaining("did not start")]);
 });
 
 it("blames no model for unseen screenshots if only the issue's images were refused", async () => {

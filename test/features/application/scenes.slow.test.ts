@@ -1,8 +1,14 @@
 // Scenes in a real browser, on the sample application.
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
-import { doubtAbout, sceneHarness, sortPictures } from "../../../src/core/comparison/scene.ts";
+import {
+  doubtAbout,
+  isFailedStart,
+  sceneHarness,
+  sortPictures,
+} from "../../../src/core/comparison/scene.ts";
 import { configSchema } from "../../../src/core/config/settings.ts";
+import { textAt } from "../../../src/core/tree.ts";
 import { runProbe } from "../../../src/engine/agents/examining/run-probes.ts";
 import { openJobOutcomes } from "../../../src/engine/verification/job-outcomes.ts";
 import { runScene, type SceneSite } from "../../../src/features/application/engine/scenes.ts";
@@ -12,6 +18,7 @@ import { privateRegistry } from "../../adapters/sandbox/install/registry.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 import { eventually, opened } from "../../adapters/sandbox/opened.ts";
 import { conda, lacks, needs } from "../../adapters/sandbox/servers.ts";
+import { pathAt } from "../../core/patch/trees.ts";
 import { canPlay, needsChromium } from "./chromium.ts";
 import { dueDates, errands, lossyMigration, recipe, withReplaced } from "./errands.ts";
 
@@ -29,6 +36,7 @@ describe.skipIf(!canPlay)(`a scene${needsChromium}`, { timeout: 240_000 }, () =>
       application,
       settings: configSchema.parse({}),
       projectOf: async () => project,
+      startOf: async (tree) => (textAt(tree, pathAt("main.js")) ? "node main.js" : undefined),
       run: (job, time) => outcomes.once(job, { time }, () => sandbox.run(job)),
     };
     const command = (job: { tree: typeof project.manifests }) => runScene(site, job.tree, 1);
@@ -96,7 +104,18 @@ await picture("No such page.");`;
   it("says in each row why the application does not start", async () => {
     const files = withReplaced(["server.js", "save(load());", 'throw new Error("no table");']);
     const { results } = await play(`await page.goto("/");\nawait look("the list");`, files);
-    expect(results[0]).toMatch(/^throws Error: The application does not listen.*no table/su);
+    expect(results[0]).toMatch(
+      /^throws Error: The application does not listen.*`node server.js`.*no table/su,
+    );
+    expect(results.map(isFailedStart)).toEqual([true]);
+  });
+
+  it("starts a replaced server by the plan's command, on today's data", async () => {
+    const { "server.js": server = "", ...others } = errands;
+    const script = `await show("notes", () => page.locator("small").first().innerText());
+await show("port", () => sh("echo $PORT"));`;
+    const { results } = await play(script, { ...others, "main.js": server });
+    expect(results).toEqual(["'The shop closes at six'", "'3000'"]);
   });
 
   it("takes no form to log in for a picture of the change", async () => {

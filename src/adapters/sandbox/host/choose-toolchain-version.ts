@@ -3,7 +3,7 @@
 import { existsSync, globSync, lstatSync, readlinkSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import semver from "semver";
-import { ok, type Result } from "../../../core/kernel.ts";
+import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { PreparedNotes, PrepareFailure } from "../../../core/verify/sandbox-port.ts";
 import type { ToolchainNeed } from "../../../languages/tooling.ts";
 import { insideNode } from "../bubblewrap.ts";
@@ -47,6 +47,7 @@ export type CondaFetch = (
 const helperRange = "^22.20 || >=24";
 const otherPlatforms = /^openssl\/archs\/(?!linux-(?:x86_64|aarch64))/u;
 const largeFileBytes = 8 * 1024 * 1024;
+const linksOf = (program: string): string => `/opt/toolchains/${program}`;
 
 export interface HostNeed extends ToolchainNeed {
   /** The project has packages of its own, so it needs none that are installed globally. */
@@ -60,6 +61,8 @@ interface ChosenToolchain {
   readonly origin: string;
   readonly version: string;
   readonly provision: Provision;
+  /** Its program, if the host has it. */
+  readonly file?: string;
 }
 
 /** The best that the host has. */
@@ -99,7 +102,7 @@ export function openToolchains(
     const provision = await exposeInstallation(stage, program, file, hasPackages, screen);
     const { version, versionIn } = kitOf(program);
     if (file.startsWith("/usr/") || versionIn) return provision;
-    const command = `/opt/toolchains/${program}/${program} ${version}`;
+    const command = `${linksOf(program)}/${program} ${version}`;
     const outcome = await run({ tree: new Map(), command, limitMs: 30_000 }, provision);
     return outcome.kind === "finished" && outcome.code === 0 ? provision : null;
   }
@@ -121,13 +124,15 @@ export function openToolchains(
   const at = (need: HostNeed, file: string) =>
     exposed(`${need.hasPackages} ${file}`, () => provide(need, file));
 
+  const versionAt = (program: string, file: string) =>
+    versions(file, () => versionOf(program, file, search));
+
   async function findOnHost(need: HostNeed): Promise<HostMatch> {
     const { program } = need;
     const broken = new Set<string>();
-    const versionAt = (file: string) => versions(file, () => versionOf(program, file, search));
     // The workflow's packages were built for it, and it is what the repository's CI would use.
     const setUp = screen && findWorkflowProgram(program, search.env);
-    const its = setUp && (await versionAt(setUp));
+    const its = setUp && (await versionAt(program, setUp));
     if (setUp && its) {
       const provision = await at(need, setUp);
       const asked = { program, version: { range: its, source: "the workflow" } };
@@ -135,19 +140,43 @@ export function openToolchains(
       if (chosen) return { asked, chosen, closer: [], broken };
       broken.add(setUp);
     }
+    return findInRanges(need, rangesFor(need), broken);
+  }
+
+  async function findInRanges(need: HostNeed, ranges: readonly string[], broken: Set<string>) {
     const closer: string[] = [];
-    for (const range of rangesFor(need)) {
-      for await (const file of candidates(program)) {
-        const [origin, version] = [rootOf(file), await versionAt(file)];
+    for (const range of ranges) {
+      for await (const file of candidates(need.program)) {
+        const [origin, version] = [rootOf(file), await versionAt(need.program, file)];
         if (version === null || !satisfies({ origin, version }, range)) continue;
         const provision = await at(need, file);
         if (provision)
-          return { asked: need, chosen: { origin, version, provision }, closer, broken };
+          return { asked: need, chosen: { origin, version, provision, file }, closer, broken };
         broken.add(file);
       }
       closer.push(range);
     }
     return { asked: need, chosen: null, closer, broken };
+  }
+
+  /** This version and no other, without the links by which jobs find their project's. */
+  async function exactly(program: string, range: string, fetch: CondaFetch) {
+    const need = { program, version: null, hasPackages: true };
+    const search = () => findInRanges(need, [range], new Set());
+    const { chosen } = await searches(`exactly ${program} ${range}`, search);
+    if (chosen !== null) {
+      const { mounts, path } = chosen.provision;
+      const own = {
+        mounts: mounts.filter((one) => one.at !== linksOf(program)),
+        path: path.filter((one) => one !== linksOf(program)),
+      };
+      const file = chosen.file === ownNode ? insideNode : chosen.file;
+      return ok({ ...chosen, file, provision: { ...chosen.provision, ...own } });
+    }
+    const fetched = await fetchToolchain(program, [range], fetch);
+    if (fetched.ok && fetched.value) return ok(fetched.value);
+    const cause = fetched.ok ? "" : ` ${fetched.error.because}`;
+    return no(`This machine has no ${kitOf(program).title} ${range}.${cause}`);
   }
 
   /** @param fetch null if only the host's toolchains may be used. */
@@ -186,7 +215,7 @@ export function openToolchains(
     return parts;
   }
 
-  return { at, chooseAll };
+  return { at, chooseAll, exactly };
 }
 
 /** The part of a range from the manifest's oldest version on, if the range has such a part. */
@@ -304,7 +333,7 @@ async function exposeInstallation(
   screen: SecretScreen | null,
 ): Promise<Provision> {
   const { aliases = [], companions = [], env } = kitOf(program);
-  const links = { from: stage.newFolder(), at: `/opt/toolchains/${program}` };
+  const links = { from: stage.newFolder(), at: linksOf(program) };
   for (const name of [program, ...aliases]) symlinkSync(file, join(links.from, name));
   // A folder of the system would hide the other toolchains.
   const isShared = /^\/usr(?:\/local)?\/bin$/u.test(dirname(file));

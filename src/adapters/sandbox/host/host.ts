@@ -40,6 +40,7 @@ import {
   type HostPart,
 } from "./choose-toolchain-version.ts";
 import { openDefaultToolchains } from "./default-toolchains.ts";
+import { openExtraToolchains } from "./extra-toolchains.ts";
 
 /** The checkout of a local run or of a workflow. */
 export interface LocalCheckout {
@@ -81,6 +82,7 @@ interface CachedProvision {
 
 /** How long jobs do without a toolchain after conda-forge could not be reached. */
 const outageMs = 5 * 60_000;
+const installsNothing = { because: "`install.enabled` is false.", lasting: true };
 const venvNeed = { program: "python3", version: null, hasPackages: true };
 
 export function openHost(
@@ -99,6 +101,7 @@ export function openHost(
   const excluded = [insideTree, insideHome, ...(local === null ? [] : [local.path])];
   const toolchains = openToolchains(stage, run, { env, excluded }, node, workflow && screen);
   const defaultsBeside = openDefaultToolchains(stage, run, { env, excluded }, workflow && screen);
+  const extraOf = openExtraToolchains(stage, toolchains);
   const repositoryOf = openRepositories(stage, local?.origin ?? null);
   const staged = oncePerKey<Partial<Provision>>();
   const byOptions = new Map<string, WeakMap<Tree, CachedProvision>>();
@@ -170,17 +173,22 @@ export function openHost(
     };
   }
 
-  return async (project, { signal, isRetried = false } = {}) => {
+  return async (project, { signal, isRetried = false, toolchains: wanted } = {}) => {
+    const fetch: CondaFetch = (request) => conda.provide(request, project, signal);
     const { install, usesOwnNode, folder, recipe, manifests, id } = project;
     const options = JSON.stringify([id, install.enabled, usesOwnNode, folder, recipe]);
     const known = byOptions.get(options) ?? new WeakMap<Tree, CachedProvision>();
     byOptions.set(options, known);
     let found = isRetried ? null : takeIfValid(known.get(manifests));
     if (found === null) {
-      found = await hosted(project, (request) => conda.provide(request, project, signal));
+      found = await hosted(project, fetch);
       const until = found.lacks.every(({ lasting }) => lasting) ? Infinity : Date.now() + outageMs;
       const isSettled = !signal?.aborted && found.failure?.lasting !== false;
       if (isSettled) known.set(manifests, { hosted: found, until });
+    }
+    if (wanted?.[0]) {
+      const source = install.enabled === false ? async () => no(installsNothing) : fetch;
+      found = { ...found, extra: await extraOf(wanted, source) };
     }
     const git = await repositoryOf(project);
     if (!git.ok) return { ...found, warnings: [...found.warnings, git.error] };

@@ -5,6 +5,7 @@ import { markLines, unreachedText } from "../../../core/comparison/coverage.ts";
 import { stopsWorking } from "../../../core/comparison/given-probe.ts";
 import { isScene } from "../../../core/comparison/harness.ts";
 import { callKey, setupFor } from "../../../core/comparison/pasteable-calls.ts";
+import { isFailedStart } from "../../../core/comparison/scene.ts";
 import {
   isSlip,
   isWorkingResult,
@@ -60,7 +61,11 @@ export async function comparePatch(patch: Solution, comparing: Comparing): Promi
   ]);
   const alike = Map.groupBy(all.flat(), (one) => `${callKey(one.input)} ${one.today} ${one.after}`);
   const rows = [...alike.values()].flatMap((same) => same.slice(0, 1));
-  const changed = rows.filter((one) => one.today !== one.after && !measuresTime(one));
+  // One row is enough to show that the application does not start.
+  const unstarted = rows.filter((one) => isFailedStart(one.after) && isWorkingResult(one.today));
+  const changed = rows.filter(
+    (one) => one.today !== one.after && !measuresTime(one) && !unstarted.includes(one, 1),
+  );
   const fresh = changed.filter((one) => !isWorkingResult(one.today) && !isSlip(one.after));
   const unasked = [
     ...claims.flatMap(({ kind, call, quote }) =>
@@ -118,7 +123,7 @@ async function rowsOf(script: string, patch: Solution, comparing: Comparing): Pr
     prober.resultsOf(script, treeAfterEdits(tree, edits), runs);
   const versions = task.versions.length > 1 ? task.versions : [];
   const [first, now, ...others] = await Promise.all([
-    resultsOn([], "once"),
+    prober.resultsOf(script, prober.today, "once"),
     resultsOn(patch.edits, "twice"),
     ...versions.map(({ edits }) => resultsOn(edits, "once")),
   ]);
@@ -126,7 +131,7 @@ async function rowsOf(script: string, patch: Solution, comparing: Comparing): Pr
   const mayBeNoise = [...first].some(
     ([input, result]) => now.get(input) !== result && isWorkingResult(result ?? unsteady),
   );
-  const before = mayBeNoise ? await resultsOn([], "twice") : first;
+  const before = mayBeNoise ? await prober.resultsOf(script, prober.today) : first;
   return [...new Set([...now.keys(), ...before.keys()])].flatMap((input) => {
     const [was, after] = [before.get(input) ?? notReached, now.get(input) ?? notReached];
     if (after === unsteady && !isWorkingResult(was)) return [];

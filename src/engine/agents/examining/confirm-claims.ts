@@ -139,7 +139,7 @@ export async function prepareProbes(submission: Submission<Patch>, session: Revi
   await allEnded(
     [...scripts].flatMap((script) => [
       prober.resultsOf(script, after, "twice"),
-      prober.resultsOf(script, tree, "once"),
+      prober.resultsOf(script, prober.today, "once"),
     ]),
   );
 }
@@ -184,12 +184,12 @@ async function confirmSurprises(
   submission: AppliedSubmission,
   session: ReviewSession,
 ) {
-  const { prober, tree } = session;
+  const { prober } = session;
   const surprises: Surprise[] = [];
   const outdated: Claim[] = [];
   for (const claim of claimed) {
     const { call, isRare } = claim;
-    const today = call ? (await prober.run(call, tree, "once")).result : "";
+    const today = call ? (await prober.run(call, prober.today, "once")).result : "";
     const holds = !call || (!isSlip(today) && !matchesSteady(today, call.result));
     if (holds) surprises.push({ ...bareClaim(claim), before: today, ...(isRare && { isRare }) });
   }

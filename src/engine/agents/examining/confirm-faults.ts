@@ -197,8 +197,8 @@ async function judgeLeftFault(
 }
 
 /** Agents may state the right result in words, which no result equals. */
-async function isAsToday(call: Call, { prober, tree }: FaultContext): Promise<boolean> {
-  return matchesSteady((await prober.run(call, tree, "once")).result, call.result);
+async function isAsToday(call: Call, { prober }: FaultContext): Promise<boolean> {
+  return matchesSteady((await prober.run(call, prober.today, "once")).result, call.result);
 }
 
 /** A fault that blocked before stays so, until its call shows the correction. */
@@ -237,10 +237,10 @@ async function judgeListedFinding(listed: Claim, context: FaultContext): Promise
 }
 
 /** A bug is old only if today's code gives the same result. Otherwise it is a doubt. */
-async function judgeNote(claim: RunClaim, { task, prober, tree }: FaultContext): Promise<Finding> {
+async function judgeNote(claim: RunClaim, { task, prober }: FaultContext): Promise<Finding> {
   // A doubt that no call shows can only be settled in words.
   const settlesDoubt = withStatus(task.findings ?? [], "doubted").some(({ call }) => !call);
-  const today = claim.call && (await prober.run(claim.call, tree, "once")).result;
+  const today = claim.call && (await prober.run(claim.call, prober.today, "once")).result;
   const isOld =
     claim.kind === "old" &&
     (isShown(claim, prober) || (settlesDoubt && !claim.call)) &&
@@ -334,14 +334,14 @@ async function findUndone(context: FaultContext) {
  * surprise, a decision or a corrected fault. What a review has asked for needs no quote.
  */
 async function findRegressions(claims: readonly RunClaim[], context: FaultContext) {
-  const { task, prober, tree, brief } = context;
+  const { task, prober, brief } = context;
   if (!brief || task.purpose === "review" || task.purpose === "revise") return [];
   const regressions: Objection[] = [];
   for (const claim of claims.filter((one) => one.quote === "" && isShown(one, prober))) {
     const { kind, call } = claim;
     if (kind !== "surprise" && (!["decision", "fault"].includes(kind) || !call)) continue;
     if (call && context.usesNewOption(call)) continue;
-    const today = call ? (await prober.run(call, tree, "once")).result : "";
+    const today = call ? (await prober.run(call, prober.today, "once")).result : "";
     const worked = succeeds(today) && !reportsError(today);
     const breaks =
       kind === "surprise"
@@ -363,7 +363,7 @@ export async function confirmObjection(
   isTold = false,
 ) {
   const { call, quote } = claim;
-  const onBase = call && (await probing.prober.run(call, probing.tree));
+  const onBase = call && (await probing.prober.run(call, probing.prober.today));
   const today = onBase?.result ?? notReached;
   const should = /(?:^|, |\()(?:(?:the )?same )?as (?:today|before)\)?\.?$/iu.test(wanted)
     ? today

@@ -2,7 +2,7 @@
 // what its answer lacks. Each function returns lines for the agent, or none if all is well.
 import { stopsWorking } from "../../../core/comparison/given-probe.ts";
 import { explainsItself } from "../../../core/comparison/pasteable-calls.ts";
-import { leftOutLines, sortPictures } from "../../../core/comparison/scene.ts";
+import { isFailedStart, leftOutLines, sortPictures } from "../../../core/comparison/scene.ts";
 import { clipResult } from "../../../core/comparison/script-output.ts";
 import { isDocument } from "../../../core/context/documents.ts";
 import { numberedFindings } from "../../../core/election/election.ts";
@@ -132,12 +132,14 @@ export function reportUnchangedDecisions(decisions: readonly Decision[], session
 export async function askForPictures(
   scene: string | undefined,
   { after }: AppliedSubmission,
-  { task, prober, page, tree }: ReviewSession,
+  { task, prober, page }: ReviewSession,
 ): Promise<readonly string[]> {
   if (!page?.owesPictures(task)) return [];
-  const shotsOn = async (code: Tree) =>
-    scene ? (await runProbe(prober.probeOf(scene), prober.sideOf(code))).shots : [];
-  const shots = await allEnded([shotsOn(tree), shotsOn(after)]);
+  const playOn = async (code: Tree) =>
+    scene ? await runProbe(prober.probeOf(scene), prober.sideOf(code)) : { shots: [], rows: [] };
+  const [today, changed] = await allEnded([playOn(prober.today), playOn(after)]);
+  if (changed.rows.some(({ result }) => isFailedStart(result))) return [];
+  const shots = [today.shots, changed.shots] as const;
   if (sortPictures(...shots).pairs.length > 0) return [];
   return [applicationTexts.noPictures, ...leftOutLines(...shots)];
 }

@@ -20,6 +20,7 @@ import { clipText } from "../../../core/text/clip.ts";
 import { escapeInvisible } from "../../../core/text/sanitize.ts";
 import type { Path, Tree } from "../../../core/tree.ts";
 import { secretFingerprint } from "../../tree/digest.ts";
+import { withoutPrepared } from "../../tree/trees.ts";
 import type { ToolResult } from "../conversation.ts";
 import { observeSteadily, runPatiently, type Side } from "./run-probes.ts";
 
@@ -72,7 +73,8 @@ interface ProberTerms {
 }
 
 export function openProber(terms: ProberTerms) {
-  const { today, paths, isCallable, sandboxFor, known = [], onStep, hasScenes = false } = terms;
+  const today = withoutPrepared(terms.today);
+  const { paths, isCallable, sandboxFor, known = [], onStep, hasScenes = false } = terms;
   const memory = { probes: [] as RunProbe[] };
   const knownIn = (script: string) => known.filter(({ probe }) => probe.script === script);
   const harnessOf = (script: string) => harnessOfProbe({ extension: "", script }, today, paths);
@@ -123,6 +125,8 @@ export function openProber(terms: ProberTerms) {
     /** Null where nothing can be called. */
     harness: sandboxFor && isCallable ? harness : null,
     hasScenes: hasScenes && isCallable,
+    /** Today's code as probes run it, which is with its old packages. */
+    today,
     canRun: sandboxFor !== null,
     known,
     memory,

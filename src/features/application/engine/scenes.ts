@@ -11,14 +11,16 @@ import { setupWith } from "../../../core/verify/test-command-order.ts";
 import { commandLimitMs } from "../../../core/verify/time-limits.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import { withFiles } from "../../../languages/supervisor.ts";
-import { withApplication } from "../model.ts";
+import { withApplicationOf } from "../model.ts";
 import type { Application } from "../settings.ts";
 
 export interface SceneSite {
   readonly application: Application;
-  readonly settings: Pick<Config, "setup" | "limits">;
+  readonly settings: Pick<Config, "setup" | "limits" | "application">;
   /** The project of the tests, for jobs on this tree. */
   projectOf(tree: Tree): Promise<SandboxProject>;
+  /** The plan's command, where it takes the place of the recipe's. */
+  startOf?(tree: Tree): Promise<string | undefined>;
   /** Gives the same outcome for the same job and `time`. */
   readonly run: (job: SandboxJob, time: number) => Promise<SandboxOutcome>;
 }
@@ -30,12 +32,14 @@ const extraMs = startLimitMs + 60_000;
 
 async function jobOf(site: SceneSite, tree: Tree, command: string): Promise<SandboxJob> {
   const { application, settings } = site;
-  const { build, env = {} } = application;
+  const { build, env = {}, port } = application;
+  const start = await site.startOf?.(tree);
+  const started = { ...application, ...(start && { start, env: { ...env, PORT: `${port}` } }) };
   const exports = Object.entries(env).map(([name, value]) => `export ${name}=${shellWord(value)}`);
   const script = build && `bash -ec ${shellWord([...exports, build].join("\n"))}`;
   return {
-    tree: withFiles(tree, { ".quorum-scene/application.json": JSON.stringify(application) }),
-    project: withApplication(await site.projectOf(tree), application),
+    tree: withFiles(tree, { ".quorum-scene/application.json": JSON.stringify(started) }),
+    project: withApplicationOf(tree, await site.projectOf(tree), application, settings),
     setup: setupWith(settings.setup, script ? { command: script, source: "" } : null),
     command,
     programs: ["scene"],

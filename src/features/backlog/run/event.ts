@@ -76,7 +76,8 @@ export type BacklogEvent = { readonly at: Instant } & (
 export interface PartResult {
   /** The newest commit of the run branch that the work contains. */
   readonly base: Sha;
-  readonly unit: Required<Pick<Unit, "files" | "tests" | "outdated" | "packages">>;
+  readonly unit: Required<Pick<Unit, "files" | "tests" | "outdated" | "packages">> &
+    Pick<Unit, "test">;
   readonly starter?: NonNullable<Unit["starter"]>;
   readonly prepared: readonly PreparedFile[];
   readonly approvedPackages: readonly PackageApproval[];

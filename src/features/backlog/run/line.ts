@@ -3,9 +3,12 @@ import { hasRoomOn, mayBeginOn } from "../../../core/assembly-line/begin.ts";
 import type { Foundation, Stack } from "../../../core/assembly-line/events.ts";
 import { foundationOn, hasWorkOf, stackAfter } from "../../../core/assembly-line/foundation.ts";
 import { awaitsForwardMerge } from "../../../core/assembly-line/merge-forward.ts";
+import { pathsOf } from "../../../core/brief/brief.ts";
 import { isFinalMerged, isSingle } from "../../../core/pull-request/state.ts";
+import { isBuildFile, isProtectedPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import type { TimedAction } from "../../../core/run/action.ts";
 import { hasMergedWork, type Run } from "../../../core/run/state.ts";
+import { winnerOf } from "../../../core/run/unit/state.ts";
 import { usesSandbox } from "../../../core/run/unit/terms.ts";
 import { hasWorkingTests, isHaltedView, mayStartPart, partsAtWork } from "./parts.ts";
 
@@ -15,10 +18,15 @@ export function stackAfterPart(run: Run, j: number, child: Run | null): Stack | 
   const planned = isFinished ? [run.plan.units[j]] : (child?.plan.units ?? []);
   // An issue installs what the run branch demands, so it must wait for new packages.
   if (planned.some((one) => one?.starter ?? one?.packages?.[0])) return null;
-  if (isFinished) return stackAfter(run, j);
-  return child && isSingle(child) && run.units[j]?.phase.kind === "child"
-    ? stackAfter(child, 0)
-    : null;
+  const isSolved = child && isSingle(child) && run.units[j]?.phase.kind === "child";
+  const stack = isFinished ? stackAfter(run, j) : isSolved ? stackAfter(child, 0) : null;
+  // It also takes its toolchains and its test command from there.
+  const edits = [...(stack?.patches.flat() ?? []), ...(winnerOf(child?.units[0])?.code ?? [])];
+  const paths = [
+    ...planned.flatMap((one) => (one ? pathsOf(one) : [])),
+    ...edits.map((e) => e.path),
+  ];
+  return paths.some((path) => isProtectedPath(path) && !isBuildFile(path)) ? null : stack;
 }
 
 /** The first code or the first tests decide how later issues are tested. */

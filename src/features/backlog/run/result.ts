@@ -22,7 +22,9 @@ export function resultOfPart(child: Run, base: Sha, baseBranch: Tree): PartResul
   const winners = units.flatMap((state) => winnerOf(state) ?? []);
   const written = (kind: "code" | "tests") =>
     winners.flatMap((won) => won[kind].map(({ path }) => path));
+  const test = plan.units.findLast((one) => one.test)?.test;
   const unit = {
+    ...(test && { test }),
     files: [...new Set([...written("code"), ...plan.units.flatMap(codePathsOf)])],
     tests: [...new Set(written("tests"))],
     outdated: [...plan.units, ...winners].flatMap(({ outdated = [] }) => outdated),
@@ -82,6 +84,10 @@ function adoptTests(run: Run, { findings, ciOnly }: PartResult): Run {
   if (!findings) return ciOnly ? withBaseOutcome(run, { kind: "ciOnly", cause: ciOnly }) : run;
   // The suite grows with each issue, and its time limit has to follow.
   const known = (hasWorkingTests(run) && run.baseTests.findings) || findings;
-  const after = withBaseFindings(run, { ...known, test: findings.test });
+  // If an earlier issue has replaced the runner, the run's own base still needs the old one.
+  const { command, time } = findings.test;
+  const test =
+    command === known.test.command ? findings.test : { ...known.test, ...(time && { time }) };
+  const after = withBaseFindings(run, { ...known, test });
   return run.baseTests.kind === "ciOnly" ? withBaseOutcome(after, { kind: "usable" }) : after;
 }

@@ -63,8 +63,10 @@ async function start(): Promise<() => Promise<void>> {
   while (!(await isUp())) {
     const hasFailed = Boolean(child.exitCode ?? child.signalCode);
     if (hasFailed || performance.now() > deadline) {
-      const end = fs.readFileSync(log, "utf8").trim().slice(-1500);
-      throw new Error(`The application does not listen on port ${recipe.port}:\n${end}`);
+      const end = fs.readFileSync(log, "utf8").trim().slice(-1200);
+      // Its first words repeat src/core/comparison/scene.ts.
+      const how = `on port ${recipe.port} after \`${recipe.start.slice(0, 300)}\``;
+      throw new Error(`The application does not listen ${how}:\n${end}`);
     }
     await sleep(25);
   }
