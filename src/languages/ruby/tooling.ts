@@ -147,7 +147,7 @@ export const packaging: Packaging = {
     const old = new RegExp(`(${gemCall}${name.replaceAll(".", "[.]")}(["']))${versions}`, "gu");
     if (version && text.match(old)) return ok({ text: text.replace(old, `$1, $2${version}$2`) });
     if (!dev && /^gemspec\b/mu.test(text)) {
-      return no("a gem's own dependencies belong in its gemspec, where a person has to add them");
+      return no("a gem's own dependencies belong in its gemspec; name that in files instead");
     }
     const options = (version ? ` --version ${version}` : "") + (dev ? " --group test" : "");
     return ok({
