@@ -19,7 +19,7 @@ import { importsOfSink, usesOfSink } from "./imported-names.ts";
 import { someSourceWith } from "./other-sources.ts";
 import { movedBy, movedInPlaceBy, nodesAround } from "./moved-code.ts";
 import { importOfExample, isExample, isExamplePath } from "./entry-points-and-examples.ts";
-import { isTestData } from "./test-and-protected-paths.ts";
+import { isProse, isProtectedPath, isTestData } from "./test-and-protected-paths.ts";
 
 // Keys and passwords in added lines. Their values are never shown.
 
@@ -255,6 +255,9 @@ const invisibleCharactersIn = (text: string) =>
 /** Direction characters reorder what a reviewer sees, and tags spell text that only models read. */
 const deceptive = /[\p{Bidi_Control}\u{e0000}-\u{e007f}]/u;
 
+const tag = /[\u{e0000}-\u{e007f}]/u;
+const translation = /\.(?:pot?|xlf|arb|ftl)$|(?:^|\/)(?:locales?|i18n)\/.*\.(?:json|ya?ml)$/iu;
+
 const linesWithInvisible = ({ text }: ParsedText): readonly string[] =>
   text.split("\n").filter((line) => line.search(hidden) >= 0);
 
@@ -264,7 +267,7 @@ export const invisible: RedFlag = {
   rule:
     "a change adds control, invisible or direction characters, or a byte order mark inside. " +
     "Test data may gain ESC and characters that the file already holds; elsewhere, more of " +
-    "those need a review. Direction and tag characters are never allowed",
+    "those need a review. So do any but tag characters in documents and translations",
   explain: "The change adds characters that nobody can see; please check that they belong there.",
   fix: "Remove the character or write it as an escape sequence.",
   raised(reading) {
@@ -283,13 +286,16 @@ export const invisible: RedFlag = {
       .map(([one]) => one);
     const isUsual = (one: string): boolean =>
       (isData && one === "\u001b") || (had.has(one) && !deceptive.test(one));
-    const code = added.find((one) => !isUsual(one)) ?? (isData ? undefined : added[0]);
+    // Prose has no escape sequences, and some languages need marks of direction.
+    const isText = !isData && !isProtectedPath(path) && (isProse(path) || translation.test(path));
+    const isRefused = (one: string): boolean => (isText ? tag.test(one) : !isUsual(one));
+    const code = added.find(isRefused) ?? (isData ? undefined : added[0]);
     if (code === undefined) return null;
     const number = code.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0");
     return {
       said: `${path} holds U+${number}`,
       code,
-      ...(isUsual(code) && { severity: "person" }),
+      ...(!isRefused(code) && { severity: "person" }),
     };
   },
 };

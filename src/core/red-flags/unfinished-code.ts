@@ -286,10 +286,14 @@ export const breakpoint: RedFlag = {
   id: "breakpoint",
   severity: "spoil",
   minimum: "off",
-  rule: "a new statement stops in a debugger",
-  explain: "The answer stops in a debugger; another one was drawn.",
+  rule: "a new statement stops in a debugger; it only needs a review if the issue speaks of one",
+  explain: "The change stops in a debugger; please check that it is meant to.",
   fix: "Remove it.",
-  raised: (reading) => findNewUse(reading, "breakpoints"),
+  raised(reading) {
+    const found = findNewUse(reading, "breakpoints");
+    const isAsked = /\b(?:debugger|breakpoint|i?pdb|pry|byebug)\b/iu.test(reading.words);
+    return found && isAsked ? { ...found, severity: "person" } : found;
+  },
 };
 
 // Comments and attributes that switch off a type checker, a linter or the measuring of coverage.

@@ -6,7 +6,12 @@ const green = (name: string) => `exports[\`${name}\`] = \`"\u001b[32mok\u001b[39
 const twice = (path: string, line: string) => file(path, line + line, { files: { [path]: line } });
 
 examples("invisible", {
-  reviewed: [twice("src/a.js", "g('\u200b');\n"), twice("test/a.test.js", "g('\u001b[1m');\n")],
+  reviewed: [
+    twice("src/a.js", "g('\u200b');\n"),
+    twice("test/a.test.js", "g('\u001b[1m');\n"),
+    file("docs/a.md", "a\u200bb"),
+    file("locale/he/app.po", 'msgstr "\u200f%s"'),
+  ],
   spoiled: [
     test("g('\u001b[8m');"),
     file("test/run.sh", "echo \u001b[8m"),
@@ -18,6 +23,7 @@ examples("invisible", {
     body("return '\u202e';"),
     body("return a\u200cb;"),
     file("a.md", "x\u{e0041}"),
+    file("AGENTS.md", "a\u202eb"),
     body("\u0007"),
   ],
   quiet: [

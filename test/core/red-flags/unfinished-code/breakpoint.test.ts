@@ -2,6 +2,8 @@
 import { body, examples, file } from "../examples.ts";
 
 examples("breakpoint", {
+  reviewed: [body("debugger;", { words: "Add an option that stops in the debugger." })],
+  spoiled: [body("debugger;")],
   raised: [
     body("debugger;\n  return a + 1;"),
 
