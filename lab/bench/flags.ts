@@ -38,6 +38,7 @@ const git = (cwd: string, args: readonly string[], input = ""): Buffer =>
 /** Reads the files that are not known yet. One that the clone lacks counts as huge. */
 function readEntries(repository: string, keys: readonly string[]): void {
   const unknown = [...new Set(keys)].filter((key) => !entries.has(key));
+  if (unknown.length === 0) return;
   const batch = git(repository, ["cat-file", "--batch"], unknown.map(idIn).join("\n"));
   let at = 0;
   for (const key of unknown) {
@@ -54,7 +55,10 @@ function readEntries(repository: string, keys: readonly string[]): void {
 
 const idIn = (key: string): string => key.split(" ")[2] ?? "";
 
-function treeAt(repository: string, commit: string) {
+/** A commit is mostly the parent of the one before it in the log. */
+const trees = new Map<string, ReturnType<typeof readTree>>();
+
+function readTree(repository: string, commit: string) {
   const listed = git(repository, ["ls-tree", "-rz", commit]).toString();
   const files = [...listed.matchAll(/(\d+ \w+ \w+)\t([^\0]+)/gu)];
   readEntries(
@@ -70,8 +74,13 @@ function treeAt(repository: string, commit: string) {
   return { tree, unnamed };
 }
 
-function measure(repository: string, commit: string): void {
-  const [old, now] = [treeAt(repository, `${commit}^`), treeAt(repository, commit)];
+/** @param logged its hash and its parent's, its author, and its message, a line each. */
+function measure(repository: string, logged: string): void {
+  const [commit = "", parent = "", , ...message] = logged.split("\n");
+  const now = trees.get(commit) ?? readTree(repository, commit);
+  const old = readTree(repository, parent);
+  trees.clear();
+  trees.set(parent, old);
   const base = old.tree;
   const all = changesBetween(base, now.tree).filter(
     ({ path }) => !path.startsWith(".github/workflows/"),
@@ -82,7 +91,7 @@ function measure(repository: string, commit: string): void {
     ...draft.adopt(all),
   ];
   const planned = all.map(({ path }) => path);
-  const task = git(repository, ["log", "-1", "--format=%B", commit]).toString();
+  const task = message.join("\n");
   const words = [task, ...planned].join("\n");
   const moves = movesIn(draft.edits(), base, now.tree);
   const given = { base, syntax, task, words, planned, moves, patchLinesMax: 800 };
@@ -107,11 +116,11 @@ function measure(repository: string, commit: string): void {
 }
 
 for (const repository of repositories) {
-  const format = "--format=%h %an %ae";
-  const log = git(repository, ["log", "--no-merges", "--min-parents=1", format]).toString();
-  const byPeople = (log.match(/.+/gu) ?? []).filter((line) => !bot.test(line));
-  for (const line of byPeople.slice(Number(options.skip)).slice(0, Number(options.commits)))
-    measure(repository, line.replace(/ .*/u, ""));
+  const format = "--format=%h%n%p%n%an %ae%n%B";
+  const log = git(repository, ["log", "-z", "--no-merges", "--min-parents=1", format]).toString();
+  const byPeople = log.split("\0").filter((one) => one !== "" && !bot.test(one.split("\n")[2] ?? ""));
+  for (const one of byPeople.slice(Number(options.skip)).slice(0, Number(options.commits)))
+    measure(repository, one);
   entries.clear();
 }
 console.log(JSON.stringify({ commits, ...counts }, null, 2));
