@@ -44,9 +44,8 @@ export const fileKind: RedFlag = {
   severity: "spoil",
   rule:
     "a changed file is a submodule, a link that leaves the repository, in Git LFS, differs from " +
-    "another only in case, or is new build output that nobody asked for. It only needs a review " +
-    "if it is vendored, minified or other build output, grows by 512 KiB, or becomes executable " +
-    "without a shebang line or the brief naming it, unless a generator or a package has it so",
+    "another only in case, or is build output that nobody asked for. It only needs a review if " +
+    "it is vendored, minified or built, grows by 512 KiB, or becomes executable without a reason",
   explain:
     "The origin of a vendored, minified, built, very large or executable file is unknown, and " +
     "agents may not have read it; please check where it is from.",
