@@ -118,7 +118,9 @@ function measure(repository: string, logged: string): void {
 for (const repository of repositories) {
   const format = "--format=%h%n%p%n%an %ae%n%B";
   const log = git(repository, ["log", "-z", "--no-merges", "--min-parents=1", format]).toString();
-  const byPeople = log.split("\0").filter((one) => one !== "" && !bot.test(one.split("\n")[2] ?? ""));
+  const byPeople = log
+    .split("\0")
+    .filter((one) => one !== "" && !bot.test(one.split("\n")[2] ?? ""));
   for (const one of byPeople.slice(Number(options.skip)).slice(0, Number(options.commits)))
     measure(repository, one);
   entries.clear();
