@@ -5,6 +5,7 @@ import { dependentsOf } from "../../core/brief/unit-graph.ts";
 import { isSingle } from "../../core/pull-request/state.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { hasClosedPulls } from "../../core/run/cleanup.ts";
+import { mayStateBeWrong } from "../../core/run/failed-action-retries.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";
 import { evolve } from "../../core/run/evolve.ts";
 import { isVote } from "../../core/run/names.ts";
@@ -118,7 +119,8 @@ export async function steerPart(unit: number, child: Run, context: ActionContext
     if (head && hasTurn) await runs.tell(id, { kind: "turnCame", at, head });
   } else if (!isClosing(child)) {
     await runs.tell(id, { kind: "stopped", at, by: started.by, because, closesPulls: true });
-  } else if (hasClosedPulls(child)) {
+  } else if (hasClosedPulls(child) || mayStateBeWrong(child)) {
+    // A run that a bug has halted closes nothing, and its gates stay held.
     // A failed run would not close a pull request that it is opening right now.
     const steps = [...(runs.loaded(id)?.steps.keys() ?? [])];
     if (steps.some(({ kind }) => kind === "open" || kind === "openFinal")) return;

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { actionCampaign } from "../../../lab/simulate/action/campaign.ts";
 import { campaign } from "../../../lab/simulate/campaign.ts";
 import { interruptions } from "../../../lab/simulate/interruptions.ts";
+import { simulateWorld } from "../../../lab/simulate/world.ts";
 
 // In the Action's fourth world, an answer lifts the block of a run that a bug has halted.
 const seeds = Array.from({ length: 12 }, (_, i) => 12_000_001 + i);
@@ -24,3 +25,8 @@ it.each([
     ]),
   );
 });
+
+it.each([13_000_093, 13_000_157])(
+  "a backlog ends although a bug has halted an issue that it leaves out: seed %i",
+  async (seed) => expect((await simulateWorld(seed, interruptions)).violations).toEqual([]),
+);
