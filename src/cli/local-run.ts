@@ -143,13 +143,11 @@ export async function workLocally(work: LocalWork, host: LocalHost) {
     );
     const question = openQuestion(app, run)?.question ?? null;
     const children = app.engine.live().filter(({ started }) => started.parent);
-    // The ending of a finished run leads with the same diff.
-    const waiting = await Promise.all(
-      app.reviews
-        .waiting(run)
-        .map(async (one) => (run.phase.kind === "done" ? one : await diffs.ofReview(run, one))),
-    );
-    return { run: await diffs.ofResult(run), question, reviews: waiting, children, close };
+    // The ending and the evidence lead with the diff of the first review.
+    const [first, ...others] = app.reviews.waiting(run);
+    const later = await Promise.all(others.map((one) => diffs.ofReview(run, one)));
+    const waiting = first ? [first, ...later] : [];
+    return { run: await diffs.ofResult(run, first), question, reviews: waiting, children, close };
   } catch (error) {
     const unfinished = stop.aborted && work.onInterrupt ? app.engine.live() : [];
     const delivered = Promise.all(unfinished.map((one) => withDraft(one, host))).then(
@@ -171,7 +169,8 @@ function openDiffs(host: LocalHost, read: (id: RunId) => Run | null) {
       const shown = await withProtectedFiles(review.onto, review.head, { ...context, run });
       return { ...review, text: [...protectedText(shown), review.text].join("\n") };
     },
-    async ofResult(run: Run): Promise<Run> {
+    async ofResult(run: Run, review?: AwaitedReview): Promise<Run> {
+      if (review) return await withProtectedFiles(review.onto, review.head, { ...context, run });
       const [{ base }, { head }] = [run.started, run.branch];
       const isDone = run.phase.kind === "done" && head !== null && mayChangeProtected(run);
       return isDone ? await withProtectedFiles(base.head, head, { ...context, run }) : run;

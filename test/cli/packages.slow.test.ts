@@ -12,7 +12,7 @@ const created = (path: string, text: string) => only(`@@ ${path} new\n\`\`\`\n${
 const head = 'import assert from "node:assert/strict";\nimport { test } from "node:test";\n';
 const unitOf = (name: string): string =>
   `unit: Export ${name}\ndoes: Exports it.\npackage: ${name} in package.json\n` +
-  `files: ${name}.js\ntests: test/${name}.test.js\nmust: It is exported.\nquote: Export ${name}\n`;
+  `files: ${name}.js\ntests: test/${name}.test.js\nmust: It is exported.\nquote: Export both sides\n`;
 const book = {
   book: 3,
   odds: { wrong: 0, truncated: 0, overlong: 0, misformatted: 0, refusing: 0 },
@@ -49,7 +49,7 @@ it.skipIf(!isolates)(
       "test/old.test.js": `${head}test("adds", () => assert.equal(1 + 1, 2));\n`,
     });
     write(folder, {
-      "issue.md": "# Sides\n\nExport left. Export right.\n",
+      "issue.md": "# Sides\n\nExport both sides.\n",
       "book.json": JSON.stringify(book),
       "registries.yml": JSON.stringify([{ url: alias, mirror: url }]),
     });
@@ -68,6 +68,7 @@ it.skipIf(!isolates)(
     expect(requested()).toEqual(["right"]);
     const ending = await run("--approve", "left,right");
     expect(ending).toContain("verified and ready to merge");
+    expect(ending).toMatch(/\+ +"right": "\^1\.0\.0"[^]*wrote package-lock\.json/u);
 
     const [, copy = "", branch = ""] = / fetch (\S+) '[^]* merge (\S+)/.exec(ending) ?? [];
     const file = (path: string): string => git(copy, "show", `${branch}:${path}`);

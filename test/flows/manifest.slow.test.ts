@@ -26,8 +26,8 @@ it("are all used by some call, and no call lacks one", async () => {
   expect(refused).toEqual([]);
   // No call needs this one, but the `merge_group` event does.
   expect({ ...least(all.map((one) => one.sets)), merge_queues: "read" }).toEqual(granted);
-  // The tests of the welcome, of shared settings and of re-runs check the phases of those.
-  const elsewhere = ["issues", "shared", "rerun"];
+  // The tests of the welcome, shared settings, re-runs and protected files check those phases.
+  const elsewhere = ["issues", "shared", "rerun", "workflows"];
   const ofRuns = ["read", "refs", "talk", "merge", "actions"] as const;
   expect(Object.keys(phasePermissions).sort()).toEqual([...ofRuns, ...elsewhere, "list"].sort());
   for (const phase of ofRuns) expectLeast(s.forge, phase);

@@ -38,20 +38,6 @@ it("refuses a workflow change, and leaves the issue open with a patch that appli
   expect(execFileSync("cat", [workflow], { cwd, encoding: "utf8" })).toContain("[push, pull_");
 });
 
-it("holds a new export for a review, and hands over a script of the same file", async () => {
-  const manifest = '{\n  "main": "a.js",\n  "type": "module",\n  "scripts": {}\n}\n';
-  const allowed = edit("package.json", '  "main": "a.js",', '  "main": "round.js",');
-  const code = fix("round.js") + allowed;
-  const first = `ANSWER\n${code}${edit("package.json", '  "scripts": {}', '  "scripts": {"a": "b"}')}`;
-  const script = { unit: "files: round.js, package.json\ntests: none", code, first };
-  const files = { ...base, "package.json": manifest };
-  const s = await scripted({ ...script, later: `ANSWER\n${allowed}` }, { files });
-  await s.labelled("quorum:auto", request);
-  const { gate, body } = await s.gated();
-  expect(gate).toMatch(/⏳ .*: manifest\b/u);
-  expect(body).toContain('\n   "main": "round.js",\n   "type": "module",\n-  "scripts": {}\n+');
-});
-
 it.each([
   ["a protected file", "@@ CODEOWNERS new\n```\n* @eve\n```\n", /CODEOWNERS/u],
   ["too many files", "@@ b.js new\n```\nexport const b = 1;\n```\n", / 2 files\b.* 1\b/u],

@@ -34,11 +34,13 @@ export async function withProtectedFiles(from: Sha, to: Sha, context: FamilyCont
   if (changes.length === 0) return run;
   const family = await readFamily(run, context.runs);
   const planned = new Set(family.flatMap(plannedPathsOf));
-  const byHand = new Set(family.flatMap(({ units }) => units.flatMap(handwrittenPathsOf)));
+  const states = family.flatMap(({ units }) => units);
+  const [byTool, byHand] = [states.flatMap(managedPathsOf), states.flatMap(handwrittenPathsOf)];
   const files = changes.map((change): FileDiff => {
     const { path } = change;
     // An agent that edits a lockfile itself can swap a package there, so that diff is shown.
-    if (isLockfile(path) && planned.has(path) && !byHand.has(path)) return { path, diff: null };
+    if (isLockfile(path) && byTool.includes(path) && !byHand.includes(path))
+      return { path, diff: null };
     const diff = exactDiffOf(base, [change]);
     return { path, diff, ...(!planned.has(path) && { isUnplanned: true }) };
   });
@@ -65,6 +67,11 @@ const plannedPathsOf = (run: Run): readonly string[] =>
   run.plan.units.flatMap((unit, i) =>
     isAmendment(run, i) ? [] : [...pathsOf(unit), ...preparedPathsOf(run.units[i])],
   );
+
+const managedPathsOf = (state: UnitState): readonly string[] => [
+  ...preparedPathsOf(state),
+  ...(winnerOf(state)?.generation?.locked ?? []),
+];
 
 function handwrittenPathsOf(state: UnitState): readonly string[] {
   const { code = [], tests = [], generation } = winnerOf(state) ?? {};

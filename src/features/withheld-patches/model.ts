@@ -11,7 +11,7 @@ export const isProposable = (path: string): boolean =>
 /** Whether these words of an issue or a plan speak of such a file. */
 export const speaksOf = (words: string, path: string): boolean =>
   words.includes(fileNameOf(path)) ||
-  (isInWorkflows(path) && /\bworkflows?\b|\bGitHub Actions\b/iu.test(words)) ||
+  (isInWorkflows(path) && mentionsWorkflows(words)) ||
   (/owners$/iu.test(path) && /\bcode ?owners?\b/iu.test(words));
 
 /** A later change of a file replaces the earlier one. */

@@ -80,14 +80,17 @@ export const silence: Log = {
   error: () => undefined,
 };
 
-/** Tokens for everybody; returns what was asked for with each. */
+/** Tokens for everybody, but none for workflows; returns what was asked for with each. */
 export function tokensFor(times = 1): unknown[] {
   const asked: unknown[] = [];
   nock(host)
     .post(`/app/installations/${repo.installation}/access_tokens`)
     .times(times)
     .reply(async (request: Request) => {
-      asked.push(await request.json());
+      const wanted: unknown = await request.json();
+      if (JSON.stringify(wanted).includes("workflows"))
+        return [422, { message: "The permissions requested are not granted." }];
+      asked.push(wanted);
       const token = { token: `t${asked.length}`, expires_at: "2099-01-01T00:00:00Z" };
       return [201, { ...token, permissions: {}, repository_selection: "selected" }];
     });

@@ -71,7 +71,9 @@ describe("tokens", () => {
   });
 
   it("never hold what the manifest does not ask for", () => {
-    const granted = new Set(Object.values(phasePermissions).flatMap((one) => Object.keys(one)));
+    // Only an operator can add the permission for workflows.
+    const { workflows: _optional, ...usual } = phasePermissions;
+    const granted = new Set(Object.values(usual).flatMap((one) => Object.keys(one)));
     expect([...granted].toSorted()).toEqual([
       "actions",
       "checks",
