@@ -64,7 +64,7 @@ export const packaging: Packaging = {
 const spellingsOf = (name: string): string =>
   String.raw`${name.replace(/[-_.]+/gu, "[-_.]+")}(?![\w.-])(?: *\[[\w, .-]*\])?`;
 
-const specifiers = String.raw`(?:[ ,(]*[<>=!~]+ *[\w.*+!]+\)?)*`;
+const specifiers = String.raw`(?:[ ,(]*[<>=!~]+ *[\w.*+]+\)?)*`;
 
 function addToRequirements(tree: Tree, wanted: Package): Result<Addition, string> {
   const { name, version, manifest } = wanted;
