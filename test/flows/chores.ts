@@ -23,8 +23,8 @@ export const manifest = (more: object = {}): string =>
   });
 
 export const testOf = (title: string, assertion: string, imports = "{ round }"): string =>
-  'import assert from "node:assert/strict";\nimport { it } from "node:test";\n' +
-  `import ${imports} from "../src/round.js";\n\nit("${title}", () => assert.${assertion});\n`;
+  'import { equal } from "node:assert";\nimport { it } from "node:test";\n' +
+  `import ${imports} from "../src/round.js";\n\nit("${title}", () => ${assertion});\n`;
 
 export const tiny: Files = {
   "package.json": manifest(),
@@ -46,9 +46,10 @@ async function openRegistry() {
       const tags = { "dist-tags": { latest: "2.0.0" } };
       return response.end(json({ name, versions: Object.fromEntries(versions), ...tags }));
     }
+    const exported = version === "1.0.0" ? "nearest" : "closest";
     write(folder, {
       "package/package.json": json(about(version)),
-      "package/index.js": `export const ${version === "1.0.0" ? "nearest" : "closest"} = Math.round;\n`,
+      "package/index.js": `export const ${exported} = Math.round;\n`,
     });
     return response.end(execFileSync("tar", ["-cz", "-C", folder, "package"]));
   });

@@ -293,10 +293,10 @@ export const protectedFiles: RedFlag = {
   id: "protected",
   severity: "spoil",
   rule:
-    "Quorum's settings or the code owners change; or a file that controls CI, dependencies, tools " +
-    "or agents does, and neither the plan nor its author says that the issue needs that",
+    "Quorum's settings or the code owners change; or a file that controls CI, dependencies, " +
+    "tools or agents does, and neither the plan nor its author says that the issue needs that",
   explain: "A protected file changed, and the plan does not name it.",
-  fix: "Take that edit back. Only if the issue needs it, add a line `needs file: PATH, why`.",
+  fix: "Take that edit back.",
   raised({ path, planned = [], choosesBuildFiles, before, base = before, oldText, newText }) {
     if (isOffLimits(path)) return `${path} is off limits`;
     if (!isProtectedPath(path, base) || planned.includes(path)) return null;
@@ -342,8 +342,8 @@ export const manifest: RedFlag = {
   id: "manifest",
   severity: "person",
   rule:
-    "a manifest, a lockfile, a container file, a workflow, the configuration of a tool, or a list " +
-    "of what is ignored or shipped changes",
+    "a manifest, a lockfile, a container file, a workflow, the configuration of a tool, or a " +
+    "list of what is ignored or shipped changes",
   explain:
     "The change edits a file that decides how the project is installed, checked or run; please " +
     "read that diff, and check that the issue needs it.",

@@ -19,7 +19,7 @@ import { testCandidates, type TestCommand, type TestSettings } from "./test-comm
 export const isJobFile = (path: string): boolean => /^\.quorum-|(?:^|\/)quorumscript\//u.test(path);
 
 /** Without build files, which decide neither what is installed nor which command runs. */
-export const changedProtectedFiles = (base: Tree, tree: Tree): readonly Change[] =>
+const changedProtectedFiles = (base: Tree, tree: Tree): readonly Change[] =>
   pathsReplaced(base, tree)
     .filter((path) => isProtectedPath(path, base) && !isBuildFile(path) && !isJobFile(path))
     .filter((path) => !isSameEntry(base.get(path), tree.get(path)))

@@ -113,7 +113,7 @@ type Postpones = (code: Patch) => boolean;
 interface FlaggingContext extends UnitContext {
   /** The change that the author repairs or revises. Its size is not the author's. */
   readonly start: readonly Edit[];
-  /** The protected files that the plan lacks, and of which the author says that they must change. */
+  /** The protected files that the plan lacks, and that the author says must change. */
   readonly needed: readonly string[];
   /** The answer's other half. Code must not special-case its tests, and those may import it. */
   readonly beside?: readonly Edit[];

@@ -24,7 +24,7 @@ export async function findBrokenInstall({ base, tree }: Sides, sandbox: RunSandb
   return `the install fails with the change: ${because}\n${tailOf(output, 1200)}`.trim();
 }
 
-/** @returns a refusal if a planted fault turns the base's tests red, and not those of the change. */
+/** @returns a refusal if a planted fault turns the base's tests red, and not the change's. */
 export async function findBlindTests({ base, tree }: Sides, command: string, sandbox: RunSandbox) {
   async function staysGreen(side: Tree): Promise<boolean> {
     const broken = withPlantedFault(side, command);

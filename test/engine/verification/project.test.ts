@@ -21,7 +21,7 @@ const trees = {
   at: async (_: unknown, head: Sha) => (head === run.started.base.head ? old : raised),
 };
 
-it("tests a change that drops the recipe's version on the next, and the base as before", async () => {
+it("tests a change that drops the recipe's version on the next, the base as before", async () => {
   const projects = await Promise.all([old, raised].map((tree) => projectOf(run, trees, tree)));
   expect(projects.map(({ recipe }) => recipe?.toolchains)).toEqual([
     { python3: "3.9" },
