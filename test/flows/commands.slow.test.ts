@@ -73,7 +73,8 @@ it("by somebody who may only read, is not answered", async () => {
   for (const { verb } of commands) await admin.comment(name, "eve", issue, `/quorum ${verb}`);
   const asked = () =>
     admin.requests().filter((one) => one.path.endsWith("/collaborators/eve/permission"));
-  await s.within(minute, () => asked().length === commands.length);
+  // The start of the run has asked once, because she wrote the issue.
+  await s.within(minute, () => asked().length === commands.length + 1);
   await s.command("ann", issue, "/quorum help");
   const ours = (await s.comments(issue)).filter((one) => one.user.login === "quorum[bot]");
   expect(ours.filter(({ body }) => !body.includes("quorum:ask"))).toHaveLength(2);
