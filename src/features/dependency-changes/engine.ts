@@ -2,6 +2,7 @@
 import { installSettings } from "../../core/config/settings.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
+import { extendEdits } from "../../core/prompts/draft.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { isProtectedPath } from "../../core/red-flags/test-and-protected-paths.ts";
@@ -146,7 +147,8 @@ export const refuseLockfileEdit = (place: Workplace, after: Tree | undefined, pa
 /** An answer that also spells out a lockfile is not sent back for that. */
 export function withoutLockfileTexts(place: Workplace, draft: Tree, edits: readonly Edit[]) {
   if (!edits.some(({ path }) => isProtectedPath(path))) return edits;
-  const after = treeAfterEdits(draft, edits);
+  // An agent's edits may not apply, which the draft then tells it.
+  const after = treeAfterEdits(draft, extendEdits(draft, [], edits, () => null).edits);
   const { own = [], managed = [] } = Object.groupBy(edits, ({ path }) =>
     isManaged(place, after, path) ? "managed" : "own",
   );
