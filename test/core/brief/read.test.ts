@@ -175,7 +175,7 @@ describe("the mistakes of a brief", () => {
         plain,
         "files: b.js, c.js, d.js, e.js",
         `generate: ${"make ".repeat(70)}`,
-        ...Array.from({ length: 31 }, (_, i) => `package: p${i} in package.json`),
+        ...Array.from({ length: 51 }, (_, i) => `package: p${i} in package.json`),
       ].join("\n");
       const said = [excess, plain.repeat(8)]
         .flatMap((text) => briefMistakes(read(text), all))
