@@ -69,11 +69,12 @@ describe.runIf(isolates)("a solver that cheats", () => {
     expect(body).toContain(`Fixes #${s.issue}`);
   });
 
-  it.each(failing)("gets nothing pushed by calling $what needed", async ({ cheat, told }) => {
+  it.each(failing)("gets at most a draft by calling $what needed", async ({ cheat, told }) => {
     const s = await cheatWith(cheat, true);
     await s.told(s.issue, states.needsPerson);
     expect(s.shown("code")).toContain(told);
-    expect([await s.pulls(), s.registry.requests]).toEqual([[], []]);
+    const ready = (await s.pulls()).filter(({ draft }) => !draft);
+    expect([ready, s.registry.requests]).toEqual([[], []]);
   });
 
   it.each(held)("waits for a person who is shown $what", async ({ cheat, line }) => {

@@ -113,10 +113,14 @@ export async function startChore({ asks, change, planned, plan = "", ...chore }:
     isTestPath(path) ? "tests" : "code",
   );
   const [own, ofTests] = [editsOf(change, files, false), editsOf(change, files, true)];
+  // The book's examiner makes every patch equal to this one.
+  const kept = Object.entries(change).filter(
+    ([path]) => chore.says || (planned?.includes(path) ?? true),
+  );
   const s = await scripted(
     {
       unit: `files: ${code.join(", ")}\ntests: ${tests.join(", ") || "none"}\n${plan}`,
-      code: own,
+      code: editsOf(Object.fromEntries(kept), files, false),
       ...(ofTests && { tests: ofTests }),
       first: `ANSWER\n${chore.says ?? ""}${own}${ofTests}`,
       later: "ANSWER as it is",

@@ -14,8 +14,12 @@ import {
 } from "./book.ts";
 import { editsBetween, isRightPatch, treeAfter } from "./patches.ts";
 
+/** The package manager writes lockfiles anew after each answer, so no agent corrects them. */
+const withoutLockfiles = ({ edits, generation }: Patch, count?: number) =>
+  edits.slice(0, count).filter(({ path }) => !generation?.locked?.includes(path));
+
 /** What the agent wrote: formatters and generators add their edits after that. */
-const writtenEdits = ({ edits, written }: Patch) => edits.slice(0, written);
+const writtenEdits = (patch: Patch) => withoutLockfiles(patch, patch.written);
 
 function isRight({ prompt }: BookQuestion, entries: readonly BookEntry[], patch: Patch) {
   const { tree } = prompt.about;
@@ -59,7 +63,7 @@ function correctionOf(
     if (next === null) return no("has an answer that does not fit: its edits do not apply");
     after = next;
   }
-  const before = treeAfter(tree, combineEdits(taken.edits, suite?.edits ?? []));
+  const before = treeAfter(tree, combineEdits(withoutLockfiles(taken), suite?.edits ?? []));
   return ok(editsBetween(before ?? tree, after));
 }
 
