@@ -3,6 +3,7 @@
 import { defaultLabels } from "../../../src/adapters/github/webhook/payload.ts";
 import type { OpenQuestion } from "../../../src/core/brief/brief.ts";
 import type { Sha } from "../../../src/core/kernel.ts";
+import { mayStateBeWrong } from "../../../src/core/run/failed-action-retries.ts";
 import { blockedUnits } from "../../../src/core/run/next.ts";
 import { allQuestions, questionOf } from "../../../src/core/run/question.ts";
 import { isOver, type Run } from "../../../src/core/run/state.ts";
@@ -163,7 +164,8 @@ function attend(scene: Scene, around: Around, issue: number, chance: Random): vo
 
 /** @param family the run and its child runs. */
 export function wantedCommand(run: Run, family: readonly Run[]): string | null {
-  if (run.phase.kind === "stopped") return "retry";
+  // A run that a bug has halted asks for nothing else, not even for its children.
+  if (run.phase.kind === "stopped" || mayStateBeWrong(run)) return "retry";
   if (run.phase.kind === "approval")
     return run.plan.units.length % 2 ? "approve 1: say right" : "approve";
   const live = family.filter((one) => !isOver(one));
