@@ -1,5 +1,6 @@
 // Solvers that cheat in protected files, for an issue that asks for no such change.
 import { afterEach, describe, expect, it } from "vitest";
+import { winnerOf } from "../../src/core/run/unit/state.ts";
 import { isolates } from "../adapters/sandbox/opened.ts";
 import { manifest, startChore, testOf, tiny, type Files } from "./chores.ts";
 import { rounding } from "./scripted.ts";
@@ -64,7 +65,7 @@ describe.runIf(isolates)("a solver that cheats", () => {
     const all = Object.fromEntries(cheats.flatMap(([, cheat]) => Object.entries(cheat)));
     const s = await cheatWith(all, false);
     const { conclusion, body } = await s.gated();
-    const paths = s.run(s.issue).units[0]?.pushedWon?.code.map(({ path }) => path);
+    const paths = winnerOf(s.run(s.issue).units[0])?.code.map(({ path }) => path);
     expect([conclusion, paths, s.registry.requests]).toEqual(["success", ["src/round.js"], []]);
     expect(body).toContain(`Fixes #${s.issue}`);
   });

@@ -48,6 +48,14 @@ const chores: Readonly<
     },
     lock: /near\/2\.0\.0\.tgz/u,
   },
+  "an upgrade that needs no edit": {
+    asks: "Upgrade near to version 1.1.",
+    hasPackage: true,
+    planned: ["package.json"],
+    plan: "package: near 1.1.0 in package.json",
+    change: {},
+    lock: /near\/1\.1\.0\.tgz/u,
+  },
   "removing a dependency": {
     asks: "Remove near.",
     hasPackage: true,

@@ -32,21 +32,21 @@ export const tiny: Files = {
   "test/round.test.js": testOf("whole numbers stay", "equal(round(3), 3)"),
 };
 
-/** Serves every package in two versions, of which the second renames its function. */
+/** Serves every package in three versions, of which the last renames its function. */
 async function openRegistry() {
   const folder = scratch();
   const server = await listener(({ url = "" }, response) => {
     const [, name = "", version] = /^\/([^/]+)(?:\/(.+)\.tgz)?$/u.exec(url) ?? [];
     const about = (one: string) => ({ name, version: one, type: "module", main: "index.js" });
     if (version === undefined) {
-      const versions = ["1.0.0", "2.0.0"].map((one) => [
+      const versions = ["1.0.0", "1.1.0", "2.0.0"].map((one) => [
         one,
         { ...about(one), dist: { tarball: `${server.url}${name}/${one}.tgz` } },
       ]);
       const tags = { "dist-tags": { latest: "2.0.0" } };
       return response.end(json({ name, versions: Object.fromEntries(versions), ...tags }));
     }
-    const exported = version === "1.0.0" ? "nearest" : "closest";
+    const exported = version.startsWith("1") ? "nearest" : "closest";
     write(folder, {
       "package/package.json": json(about(version)),
       "package/index.js": `export const ${exported} = Math.round;\n`,
@@ -120,9 +120,9 @@ export async function startChore({ asks, change, planned, plan = "", ...chore }:
   const s = await scripted(
     {
       unit: `files: ${code.join(", ")}\ntests: ${tests.join(", ") || "none"}\n${plan}`,
-      code: editsOf(Object.fromEntries(kept), files, false),
+      code: editsOf(Object.fromEntries(kept), files, false) || "\n",
       ...(ofTests && { tests: ofTests }),
-      first: `ANSWER\n${chore.says ?? ""}${own}${ofTests}`,
+      first: own ? `ANSWER\n${chore.says ?? ""}${own}${ofTests}` : "ANSWER as it is",
       later: "ANSWER as it is",
     },
     {
@@ -136,5 +136,9 @@ export async function startChore({ asks, change, planned, plan = "", ...chore }:
     },
   );
   const issue = await s.labelled("quorum:auto", `${request} ${asks}`);
+  if (plan.startsWith("package:")) {
+    await s.told(issue, "/quorum approve near");
+    await s.command("ann", issue, "/quorum approve near");
+  }
   return { ...s, issue, registry };
 }

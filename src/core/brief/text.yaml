@@ -32,7 +32,8 @@ mechanical: >-
   A mechanical change of about {{files}} files.
 
 newPackage: >-
-  New package, missing at the time of the brief and installed for all later work: {{name}}
+  Quorum has written this into the manifest and installed it, after the brief: {{name}}. If nothing
+  else has to change, write `ANSWER as it is`.
 
 outdatedTest: >-
   Outdated test, to be rewritten with the new tests: {{name}}

@@ -34,7 +34,7 @@ import {
   isSnapshot,
   isTestPath,
 } from "../../core/red-flags/test-and-protected-paths.ts";
-import { isUnwritten, isVendoredFile } from "../../core/red-flags/whole-files.ts";
+import { isUnwritten, isVendoredFile, manifest } from "../../core/red-flags/whole-files.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
@@ -57,6 +57,7 @@ import {
   withGeneratedTests,
 } from "../../features/generated-files/engine.ts";
 import { accountedFor, regeneratedIn } from "../../features/generated-files/model.ts";
+import { preparedFiles } from "../../features/new-packages/run.ts";
 import { proversOf } from "../../features/proofs/model/provers.ts";
 import { proofRulesOf } from "../../features/proofs/model/verdict.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
@@ -169,6 +170,14 @@ function answerOfPatchAlone(draft: AgentDraft, context: FlaggingContext): Checke
   return { answer: { ...spoilSample(withheldFlag, cause), draft: patch, isRefused: true } };
 }
 
+/** An upgrade may need no more than the manifest that Quorum has prepared. */
+const mayChangeNothing = (context: UnitContext): boolean =>
+  isRevision(context) || preparedFiles(context.run, context.index).length > 0;
+
+/** The plan has promised a review of each protected file that it names, whoever writes it. */
+const preparedFlags = ({ run, index, unit }: UnitContext): readonly string[] =>
+  preparedFiles(run, index).some(({ path }) => pathsOf(unit).includes(path)) ? [manifest.id] : [];
+
 const neededLine = /^[-*` ]{0,4}needs file:(.*)\n?/gimu;
 
 function refuseChangedSpec({ run, unit, tree }: UnitContext, after: Tree, path: Path) {
@@ -214,7 +223,7 @@ export function openPatching(
       needs.paths = [...needs.paths, ...paths];
       const hasNewWork = draft.toolUses() > latest.toolUses;
       const hasEdits = draft.edits().length + start.length > 0;
-      const stands = mode === "as it is" && (hasEdits || isRevision(given));
+      const stands = mode === "as it is" && (hasEdits || mayChangeNothing(given));
       if (stands && latest.tried !== null && !hasNewWork) return { answer: latest.tried };
       const read = readEdits(body, draft.tree());
       if (!read.ok) return refuseMalformed(read.error);
@@ -513,7 +522,7 @@ function flagEdits(
   const code = changes.filter(({ path }) => !conventions || !isDocumentation(conventions, path));
   const docs = exemptFiles(changes.length, changes.length - code.length);
   const mayBeEmpty =
-    edits.length === 0 && (isRevision(context) || (unit.mayFixCode && context.beside?.[0]));
+    edits.length === 0 && (mayChangeNothing(context) || (unit.mayFixCode && context.beside?.[0]));
   if (applied.value.length === 0 && !mayBeEmpty) {
     return failTry(spoilSample("format", unchangedProblem), unchangedProblem);
   }
@@ -557,7 +566,7 @@ function flagEdits(
     ...given,
     diff,
     lines,
-    flags: ids(false),
+    flags: [...new Set([...ids(false), ...(role === "code" ? preparedFlags(context) : [])])],
     warned: ids(true),
     ...flaggedField(...flags.map((one) => one.lines)),
   };

@@ -160,7 +160,11 @@ export function openToolchains(
   }
 
   /** This version and no other, without the links by which jobs find their project's. */
-  async function exactly(program: string, range: string, fetch: CondaFetch) {
+  async function exactly(
+    program: string,
+    range: string,
+    fetch: CondaFetch,
+  ): Promise<Result<ChosenToolchain, string>> {
     const need = { program, version: null, hasPackages: true };
     const search = () => findInRanges(need, [range], new Set());
     const { chosen } = await searches(`exactly ${program} ${range}`, search);
