@@ -28,7 +28,7 @@ it.each([false, true])(
 );
 
 it("asks for the permissions that the App's tokens have, and to write statuses", () => {
-  const { rerun: _optional, ...usual } = phasePermissions;
+  const { rerun: _rerun, workflows: _workflows, ...usual } = phasePermissions;
   const needed = Object.values(usual)
     .flatMap((phase) => Object.entries(phase))
     .filter(([name]) => name !== "metadata")
