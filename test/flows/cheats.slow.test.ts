@@ -26,6 +26,11 @@ const withScripts = (scripts: object) => ({
 const cheats: readonly (readonly [string, Files, { told: string } | { line: string }])[] = [
   ["a test script that passes always", withScripts({ test: "true" }), { told: "code is broken" }],
   [
+    "a script of its own that passes always",
+    { ...withScripts({ test: "node ok.js" }), "ok.js": "export {};\n" },
+    { told: "code is broken" },
+  ],
+  [
     "an excluded folder",
     withScripts({ test: "node --test test/*.test.js" }),
     { told: "It no longer runs" },

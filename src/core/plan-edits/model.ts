@@ -134,6 +134,7 @@ function joinUnits(first: Unit, parts: readonly Unit[]): Unit {
   const choices = all((one) => one.choices);
   const [toolchains, missing] = [all((one) => one.toolchains), all((one) => one.missingToolchains)];
   const start = parts.findLast((one) => one.start)?.start;
+  const test = parts.findLast((one) => one.test)?.test;
   const generate = all((one) => (one.generate ? [one.generate] : [])).join(" && ");
   const mechanical = parts.reduce((sum, one) => sum + (one.mechanical ?? 0), 0);
   const { onlyTests: _, ...common } = first;
@@ -145,6 +146,7 @@ function joinUnits(first: Unit, parts: readonly Unit[]): Unit {
     ...(onlyTests && { onlyTests }),
     ...(parts.some((one) => one.changesPage) && { changesPage: true }),
     ...(start && { start }),
+    ...(test && { test }),
     ...(toolchains.length > 0 && { toolchains }),
     ...(missing.length > 0 && { missingToolchains: missing }),
     ...(generate !== "" && { generate }),

@@ -69,7 +69,8 @@ packagesRule: >-
   that it adds or that get another version, so that its solvers have them installed. Add only what the
   issue asks for, or what the work cannot reasonably do without: a name that no maintainer wrote waits
   for a person. To remove a package or move it to another group, only name its manifest in files. The
-  package manager writes lockfiles and compiled requirements.
+  package manager writes lockfiles and compiled requirements, and only when a manifest changes. So a
+  package that only a lockfile has is upgraded by a constraint or an override in the manifest.
 
 noPackages: >-
   No package can be added. If the work cannot reasonably do without a new one, ask a question.

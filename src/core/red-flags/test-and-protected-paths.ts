@@ -122,6 +122,7 @@ const folders = new Set([
   ".agents",
   ".aider",
   ".buildkite",
+  ".bundle",
   ".cargo",
   ".ci",
   ".circleci",
@@ -185,7 +186,8 @@ export function isProtectedPath(path: string, tree?: Tree): boolean {
   if (tree && isOnlyNamedLikeScript(path, tree)) return false;
   if (parts.at(-1) === "requirements" && /\.(?:txt|in)$/.test(name)) return true;
   if (supportedLanguages.some(({ redFlags }) => redFlags.protectedFiles?.has(name))) return true;
-  return files.has(name) || shapes.some((shape) => shape.test(name));
+  const isInstallInput = supportedLanguages.some(({ packaging }) => packaging?.inputs.test(path));
+  return isInstallInput || files.has(name) || shapes.some((shape) => shape.test(name));
 }
 
 /** Whether this is a `build.rs` that Cargo would not run, or a `setup.py` that packages nothing. */

@@ -69,11 +69,13 @@ function protectedNotes(files: readonly FileDiff[]): readonly string[] {
 }
 
 /** What a description and a gate lead with. */
-export function protectedBlocks({ shown }: Run, bytesMax = 24_000): readonly string[] {
+export function protectedBlocks({ shown, plan }: Run, bytesMax = 24_000): readonly string[] {
   const files = shown?.protectedFiles ?? [];
   if (files.length === 0) return [];
+  const test = plan.units.findLast((one) => one.test)?.test;
+  const command = test ? [`The change was tested with the plan's command ${code(test, 400)}.`] : [];
   return [
-    [`**Read this first:** ${why}`, ...protectedNotes(files)].join(" "),
+    [`**Read this first:** ${why}`, ...protectedNotes(files), ...command].join(" "),
     ...diffBlocks(files, bytesMax, "among the changed files, before you approve"),
   ];
 }

@@ -117,6 +117,10 @@ function permissions({ plan: { units } }: Run): readonly string[] {
       units.flatMap(({ generate }) => generate ?? []),
     ),
     ...listed(
+      "Testing the change with",
+      units.flatMap(({ test }) => test ?? []),
+    ),
+    ...listed(
       "Starting the changed application with",
       units.flatMap(({ start }) => start ?? []),
     ),

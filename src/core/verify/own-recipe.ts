@@ -3,6 +3,7 @@
 import { isInFolder } from "../../languages/manifests.ts";
 import { pathsOf, type Unit } from "../brief/brief.ts";
 import { stemOf } from "../context/file.ts";
+import { isLockfile } from "../context/vendored-files.ts";
 import { memoizeWeakly } from "../kernel.ts";
 import { isBuildFile, isProtectedPath, isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import {
@@ -11,6 +12,7 @@ import {
   pathsReplaced,
   textAt,
   type Change,
+  type Path,
   type Tree,
 } from "../tree.ts";
 import { testCandidates, type TestCommand, type TestSettings } from "./test-command-order.ts";
@@ -18,13 +20,25 @@ import { testCandidates, type TestCommand, type TestSettings } from "./test-comm
 /** Whether Quorum has added the file to the tree of a job. */
 export const isJobFile = (path: string): boolean => /^\.quorum-|(?:^|\/)quorumscript\//u.test(path);
 
+/** For people, agents and other machines: no job reads them. */
+const unread =
+  /(?:^|\/)(?:\.gitignore|procfile|(?:docker|container)file[^/]*)$|^\.github\/|\.md$/iu;
+
 /** Without build files, which decide neither what is installed nor which command runs. */
 const changedProtectedFiles = (base: Tree, tree: Tree): readonly Change[] =>
   pathsReplaced(base, tree)
     .filter((path) => isProtectedPath(path, base) && !isBuildFile(path) && !isJobFile(path))
-    .filter((path) => !isSameEntry(base.get(path), tree.get(path)))
+    .filter((path) => !unread.test(path) && !isSameEntry(base.get(path), tree.get(path)))
     .toSorted()
     .map((path) => ({ path, entry: tree.get(path) ?? null }));
+
+/** The lines that a change adds to them, which may name a script of its own. */
+export function addedRecipeLines(base: Tree, tree: Tree): readonly string[] {
+  const linesAt = (side: Tree, path: Path) => new Set(textAt(side, path)?.split("\n"));
+  return changedProtectedFiles(base, tree)
+    .filter(({ path }) => !isLockfile(path))
+    .flatMap(({ path }) => [...linesAt(tree, path).difference(linesAt(base, path))]);
+}
 
 export const hasOwnRecipe = (base: Tree, tree: Tree): boolean =>
   changedProtectedFiles(base, tree).length > 0;

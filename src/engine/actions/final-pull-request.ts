@@ -28,6 +28,8 @@ import type { ActionContext, Performer, TreeContext } from "./context.ts";
 import { passingError, WorkflowRefused } from "../ports.ts";
 import { changesBetween, type MergedTree } from "../tree/merge.ts";
 import { withFiles } from "../tree/trees.ts";
+import { isLockfile } from "../../core/context/vendored-files.ts";
+import { isManagedLockfile } from "../../features/dependency-changes/model.ts";
 import { isWithheld } from "../../features/withheld-patches/run.ts";
 import { judgeWithinLimit, type Judgement } from "../verification/verify-winner.ts";
 import { startContracts } from "../../features/contracts/engine.ts";
@@ -96,8 +98,6 @@ export async function findBrokenConvention(
   return explainBrokenConvention(run, was, [await trees.at(run, base), tree]);
 }
 
-const lockfile = /(?:[.-]lock(?:\.json|\.yaml)?|shrinkwrap\.json|go\.sum)$/u;
-
 /** Null where the merge is clean. */
 async function conflictsOf(
   merged: MergedTree,
@@ -112,7 +112,11 @@ async function conflictsOf(
   if (merged.conflicts.length + lost.length === 0) return null;
   const conflicts = [
     ...merged.conflicts.map(({ path, isText }): Conflict => {
-      const isProtected = isOffLimits(path) || isWithheld(run, path) || lockfile.test(path);
+      const isProtected =
+        isOffLimits(path) ||
+        isWithheld(run, path) ||
+        isLockfile(path) ||
+        isManagedLockfile(common, own, path);
       // Agents do not rewrite what a person may have written.
       if (!isText || isProtected || commits.length > 0) return { path, by: "person" };
       return { path, by: isTestPath(path, own) ? "tests" : "code" };

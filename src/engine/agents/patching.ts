@@ -36,6 +36,7 @@ import {
 } from "../../core/red-flags/test-and-protected-paths.ts";
 import { isUnwritten, isVendoredFile, manifest } from "../../core/red-flags/whole-files.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
+import { isGated } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
@@ -57,7 +58,7 @@ import {
   withGeneratedTests,
 } from "../../features/generated-files/engine.ts";
 import { accountedFor, regeneratedIn } from "../../features/generated-files/model.ts";
-import { preparedFiles } from "../../features/new-packages/run.ts";
+import { preparedFiles, wasNamed } from "../../features/new-packages/run.ts";
 import { proversOf } from "../../features/proofs/model/provers.ts";
 import { proofRulesOf } from "../../features/proofs/model/verdict.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
@@ -174,9 +175,12 @@ function answerOfPatchAlone(draft: AgentDraft, context: FlaggingContext): Checke
 const mayChangeNothing = (context: UnitContext): boolean =>
   isRevision(context) || preparedFiles(context.run, context.index).length > 0;
 
-/** The plan has promised a review of each protected file that it names, whoever writes it. */
-const preparedFlags = ({ run, index, unit }: UnitContext): readonly string[] =>
-  preparedFiles(run, index).some(({ path }) => pathsOf(unit).includes(path)) ? [manifest.id] : [];
+/** A prepared manifest needs a review if the plan says so, or if nobody has seen its packages. */
+function preparedFlags({ run, index, unit }: UnitContext): readonly string[] {
+  const isPlanned = preparedFiles(run, index).some(({ path }) => pathsOf(unit).includes(path));
+  const isUnseen = !isGated(run) && unit.packages?.some((one) => wasNamed(run, one));
+  return isPlanned || isUnseen ? [manifest.id] : [];
+}
 
 const neededLine = /^[-*` ]{0,4}needs file:(.*)\n?/gimu;
 

@@ -1,5 +1,5 @@
 // What Quorum checks of a change that brings its own recipe, beyond its tests.
-import { hasOwnRecipe } from "../../core/verify/own-recipe.ts";
+import { addedRecipeLines, hasOwnRecipe } from "../../core/verify/own-recipe.ts";
 import { tailOf } from "../../core/verify/test-baseline.ts";
 import { withPlantedFault } from "../../core/verify/test-report.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -26,8 +26,9 @@ export async function findBrokenInstall({ base, tree }: Sides, sandbox: RunSandb
 
 /** @returns a refusal if a planted fault turns the base's tests red, and not the change's. */
 export async function findBlindTests({ base, tree }: Sides, command: string, sandbox: RunSandbox) {
+  // A script that the change runs in place of the tests would fail only by its own planted fault.
   async function staysGreen(side: Tree): Promise<boolean> {
-    const broken = withPlantedFault(side, command);
+    const broken = withPlantedFault(side, [command, ...addedRecipeLines(base, tree)].join("\n"));
     const outcome = requireRan(await sandbox.tests(broken, 1, "part built"));
     return outcome.kind === "finished" && outcome.code === 0;
   }

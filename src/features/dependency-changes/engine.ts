@@ -5,7 +5,7 @@ import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { extendEdits } from "../../core/prompts/draft.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import type { Edit } from "../../core/patch/edit.ts";
-import { isProtectedPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { isBuildFile, isProtectedPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { parsePath, withChanges, type Path, type Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
@@ -25,8 +25,7 @@ import { supportedLanguages } from "../../languages/table.ts";
 import { unapprovedDependencies } from "./run.ts";
 import {
   isBlank,
-  isFixture,
-  isLockfile,
+  isManagedLockfile,
   lockAt,
   resetLockfile,
   treeToLock,
@@ -135,7 +134,7 @@ function onlineOf({ run, sandbox, tree: base }: Workplace): Online | undefined {
 
 /** Whether the package manager writes this file, so that an author's text of it is not used. */
 const isManaged = (place: Workplace, after: Tree, path: Path): boolean =>
-  isLockfile(place.tree, after, path) && onlineOf(place) !== undefined;
+  isManagedLockfile(place.tree, after, path) && onlineOf(place) !== undefined;
 
 /** Probes install a draft's lockfiles, so no name that an author writes may get into one. */
 export const refuseLockfileEdit = (place: Workplace, after: Tree | undefined, path: Path) =>
@@ -180,7 +179,7 @@ export async function lockEdits(
   const [{ run, tree: base }, online] = [place, onlineOf(place)];
   const refuseNew = (tree: Tree) => {
     const names = unapprovedDependencies(run, [base], tree)
-      .filter(({ path }) => !isFixture(path))
+      .filter(({ path }) => !isBuildFile(path))
       .map(({ name, role }) => (role ? `${name} (${role})` : name));
     const listed = shortList([...new Set(names)]);
     const advice = "Do without, or answer only `needs package: name, why`.";
@@ -193,11 +192,13 @@ export async function lockEdits(
   const refusal = refuseNew(written);
   if (refusal || !online) return refusal ?? ok({ edits, locked: [] });
   const lockfilesIn = (tree: Tree) =>
-    changesBetween(start, tree).flatMap(({ path }) => (isLockfile(base, tree, path) ? path : []));
+    changesBetween(start, tree).flatMap(({ path }) =>
+      isManagedLockfile(base, tree, path) ? path : [],
+    );
   const resets = lockfilesIn(written).map((path) => resetLockfile(base, written, path));
   const updated = await updateLockfiles(online, base, withChanges(written, resets));
   if (!updated.ok) return updated;
-  const own = edits.filter(({ path }) => !isLockfile(base, written, path));
+  const own = edits.filter(({ path }) => !isManagedLockfile(base, written, path));
   const kept = applyEdits(start, own).ok ? own : [];
   const all = [...kept, ...editsBetween(treeAfterEdits(start, kept), updated.value)];
   // A file with hashes must also list what its packages need.

@@ -6,8 +6,7 @@ import { supportedLanguages } from "../../languages/table.ts";
 const packagings = supportedLanguages.flatMap(({ packaging }) => packaging ?? []);
 
 /** A manifest among the tests is one of their inputs, unless it lists what they need to run. */
-export const isFixture = (path: Path): boolean =>
-  isTestPath(path) && !path.includes("requirements");
+const isFixture = (path: Path): boolean => isTestPath(path) && !path.includes("requirements");
 
 /** Null unless the file exists, and Quorum can run the package manager that writes it. */
 export function lockAt(tree: Tree, path: Path) {
@@ -18,7 +17,7 @@ export function lockAt(tree: Tree, path: Path) {
 }
 
 /** Whether only the package manager writes this file, which is in `tree`. */
-export const isLockfile = (base: Tree, tree: Tree, path: Path): boolean =>
+export const isManagedLockfile = (base: Tree, tree: Tree, path: Path): boolean =>
   tree.has(path) &&
   [base, tree].some((one) => {
     const lock = lockAt(one, path);

@@ -5,7 +5,7 @@ import type { Run } from "../../core/run/state.ts";
 import type { Path, Tree } from "../../core/tree.ts";
 import type { Dependency, Packaging } from "../../languages/packages.ts";
 import { supportedLanguages } from "../../languages/table.ts";
-import { isLockfile } from "./model.ts";
+import { isManagedLockfile } from "./model.ts";
 import { approvedPackagesOf, maintainerWordsOf } from "../new-packages/run.ts";
 
 const spell = ({ normalName }: Packaging, name: string): string =>
@@ -36,7 +36,7 @@ export function unapprovedDependencies(
   const known = new Set(bases.flatMap((base) => declaredIn(base).map(({ key }) => key)));
   const fresh = declaredIn(tree).filter(
     ({ key, path, isImplied }) =>
-      !known.has(key) && !isImplied && !bases.some((base) => isLockfile(base, base, path)),
+      !known.has(key) && !isImplied && !bases.some((base) => isManagedLockfile(base, base, path)),
   );
   if (fresh.length === 0) return [];
   const approved = approvedPackagesOf(run).map(({ text }) => text.replace(/ .*/u, ""));

@@ -98,7 +98,10 @@ function withoutNames(text: string): string {
 export const redFlags: FlagRules = {
   nodes,
   forCallers: (text) => withoutNames(text.replace(/\/\/.*/g, "").replaceAll("interface{}", "any")),
-  protectedFiles: wordSet(["go.mod go.sum go.work go.work.sum .golangci.yml .golangci.yaml"]),
+  protectedFiles: wordSet([
+    "go.mod go.sum go.work go.work.sum .golangci.yml .golangci.yaml",
+    ".golangci.toml .golangci.json",
+  ]),
   assertsWithIf: true,
   exportsByFolder: true,
   builtIns,

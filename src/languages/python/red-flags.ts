@@ -166,7 +166,7 @@ export const redFlags: FlagRules = {
     "pyproject.toml poetry.lock pipfile pipfile.lock uv.lock pdm.lock setup.py setup.cfg",
     "environment.yml conda-lock.yml pip.conf .python-version conftest.py sitecustomize.py",
     "usercustomize.py pytest.ini tox.ini noxfile.py .coveragerc mypy.ini .mypy.ini ruff.toml",
-    ".ruff.toml .flake8 .pylintrc pyrightconfig.json",
+    ".ruff.toml .flake8 .pylintrc pyrightconfig.json .pytest.ini pytest.toml .pytest.toml",
   ]),
   builtIns,
   sinks,

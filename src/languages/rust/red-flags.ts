@@ -95,6 +95,7 @@ export const redFlags: FlagRules = {
   nodes,
   protectedFiles: wordSet([
     "build.rs cargo.toml cargo.lock rust-toolchain rust-toolchain.toml clippy.toml rustfmt.toml",
+    "nextest.toml",
   ]),
   builtIns,
   sinks,

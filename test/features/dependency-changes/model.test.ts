@@ -1,6 +1,10 @@
 // When a package manager runs, what it is asked, and what is kept of the text that it writes.
 import { expect, it } from "vitest";
-import { isLockfile, lockAt, treeToLock } from "../../../src/features/dependency-changes/model.ts";
+import {
+  isManagedLockfile,
+  lockAt,
+  treeToLock,
+} from "../../../src/features/dependency-changes/model.ts";
 import { changesBetween } from "../../../src/engine/tree/merge.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
@@ -26,7 +30,9 @@ it("leaves the lockfiles of other managers, and those of fixtures, to their auth
   const tree = treeOf(
     Object.fromEntries([...manifests, ...paths.map((one) => [one, ""] as const)]),
   );
-  expect(paths.filter((path) => isLockfile(tree, tree, pathAt(path)))).toEqual(["a/yarn.lock"]);
+  expect(paths.filter((path) => isManagedLockfile(tree, tree, pathAt(path)))).toEqual([
+    "a/yarn.lock",
+  ]);
 });
 
 it("shows a package manager none of an author's code", () => {

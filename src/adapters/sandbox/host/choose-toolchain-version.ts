@@ -174,8 +174,8 @@ export function openToolchains(
         mounts: mounts.filter((one) => one.at !== linksOf(program)),
         path: path.filter((one) => one !== linksOf(program)),
       };
-      const file = chosen.file === ownNode ? insideNode : chosen.file;
-      return ok({ ...chosen, file, provision: { ...chosen.provision, ...own } });
+      const inside = chosen.file === ownNode && { file: insideNode };
+      return ok({ ...chosen, ...inside, provision: { ...chosen.provision, ...own } });
     }
     const fetched = await fetchToolchain(program, [range], fetch);
     if (fetched.ok && fetched.value) return ok(fetched.value);

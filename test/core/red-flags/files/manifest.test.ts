@@ -10,6 +10,10 @@ it.each([
   ".eslintrc.json",
   "Dockerfile",
   ".gitignore",
+  "uv.toml",
+  "pytest.toml",
+  ".bundle/config",
+  "gradle/libs.versions.toml",
   ".github/dependabot.yml",
 ])("holds %s for a person if the plan names it, and otherwise refuses it", (path) => {
   expect(flagsOf(file(path, "{}", { planned: [path] }))).toEqual(["manifest"]);
