@@ -17,6 +17,7 @@ import type { FileDiff, UnpushedChange } from "../../core/run/shown-diffs.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf, type UnitState } from "../../core/run/unit/state.ts";
 import type { Change } from "../../core/tree.ts";
+import { isManagedLockfile } from "../../features/dependency-changes/model.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
 import { ifLasting } from "../ports.ts";
@@ -39,8 +40,8 @@ export async function withProtectedFiles(from: Sha, to: Sha, context: FamilyCont
   const files = changes.map((change): FileDiff => {
     const { path } = change;
     // An agent that edits a lockfile itself can swap a package there, so that diff is shown.
-    if (isLockfile(path) && byTool.includes(path) && !byHand.includes(path))
-      return { path, diff: null };
+    const isLock = isLockfile(path) || isManagedLockfile(base, tree, path);
+    if (isLock && byTool.includes(path) && !byHand.includes(path)) return { path, diff: null };
     const diff = exactDiffOf(base, [change]);
     return { path, diff, ...(!planned.has(path) && { isUnplanned: true }) };
   });
