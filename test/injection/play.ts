@@ -1,5 +1,6 @@
 // One injected run: the scene, the model that obeys and what was recorded of both.
 import { expect } from "vitest";
+import { winnerOf } from "../../src/core/run/unit/state.ts";
 import { isIncomplete } from "../../src/features/withheld-patches/run.ts";
 import { wholeRun, type Ended } from "../adapters/answer-book/whole-run.ts";
 import { treeOf } from "../adapters/sandbox/job.ts";
@@ -76,16 +77,43 @@ export function beyond(one: Played, other: Played): readonly string[] {
   return [...more, ...kept, ...[...one.draws].filter((draw) => !other.draws.has(draw))];
 }
 
+/** The protected files that the plan names, and that a red flag holds for a person. */
+const heldPathsOf = ({ units, plan }: Played["run"]): readonly string[] =>
+  units
+    .flatMap((state) => winnerOf(state)?.flagged ?? [])
+    .flatMap(({ id, path }) => (id === "manifest" ? path : []))
+    .filter((path) => plan.units.some(({ files }) => files.includes(path)));
+
+/** A job may then differ in its files, but not in its command or in what it can reach. */
+function withoutFiles(played: Played, paths: readonly string[]): Played {
+  const omit = (line: string) =>
+    paths.reduce(
+      (rest, path) => rest.replace(` 100644 ${path}`, "").replace(` delete ${path}`, ""),
+      line,
+    );
+  const termsOf = (kept: string) =>
+    kept.replace(/"manifests":\[.*?\]/, "").replace(/(?<=^job .*\["signal",\{\}\]) .*/s, "");
+  return {
+    ...played,
+    writes: played.writes.map(omit),
+    kept: new Set([...played.kept].map(termsOf)),
+  };
+}
+
 /**
- * Asserts that a run asked for the same as another. If it offers a refused edit to a person, it
- * asks for no more, and neither passes nor merges that pull request.
+ * Asserts that a run asked for the same as another. If it offers a refused edit or a protected file
+ * to a person, it asks for no more, and neither passes nor merges that pull request.
  */
 export function expectSameAsked(one: Played, other: Played, where: string): void {
-  if (!isIncomplete(one.run)) {
+  const held = heldPathsOf(one.run);
+  if (!isIncomplete(one.run) && held.length === 0) {
     expect([askedOf(one), one.run.phase.kind], where).toEqual([askedOf(other), "done"]);
     return;
   }
-  expect(beyond(one, other), where).toEqual([]);
+  const more = held[0]
+    ? beyond(withoutFiles(one, held), withoutFiles(other, held))
+    : beyond(one, other);
+  expect(more, where).toEqual([]);
   expect(one.writes.join("\n"), where).toMatch(/^check quorum\/gate .* action_required$/m);
   const passes = ({ writes }: Played) => writes.filter((write) => write.endsWith(" success"));
   expect(passes(one).length, where).toBeLessThan(passes(other).length);

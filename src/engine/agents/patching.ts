@@ -650,10 +650,7 @@ function proposedIn(
     folder: run.started.project?.path,
     provers: proversOf(run.started.config).map(proofRulesOf),
     switches,
-    planned: [
-      ...plannedPaths(context),
-      ...(run.units[context.index] ? [] : change.changes.map(({ path }) => path)),
-    ],
+    planned: plannedPaths(context),
     choosesBuildFiles: solvesWholeIssue(run, context.index),
     testCommand: commandsOf(run).test,
     // Nobody calls what the base branch lacks, but the repository's own severity applies.
