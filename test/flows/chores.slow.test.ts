@@ -172,11 +172,13 @@ describe.runIf(isolates)("a chore", () => {
     expect(body).not.toContain("Fixes");
   });
 
-  it("names the tests that a port leaves behind", async () => {
+  it("names the command of a port, and the tests that it leaves behind", async () => {
     const port = chores["another test runner"];
     const change = { ...port?.change, "test/round.test.js": testOf("adds", "equal(round(1), 1)") };
-    const s = await startChore({ asks: "", ...port, change });
-    expect((await s.gated()).gate).toContain("no longer run: whole numbers stay");
+    const s = await startChore({ asks: "", ...port, change, plan: "test: node --test test/*.js" });
+    const { gate, body } = await s.gated();
+    expect(gate).toContain("no longer run: whole numbers stay");
+    expect(body).toContain("`node --test test/*.js` passes");
   });
 
   it("is judged by its own install, so a package that is still used cannot go", async () => {

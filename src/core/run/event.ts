@@ -369,6 +369,8 @@ type SandboxEvent =
         readonly own?: { readonly names: readonly string[]; readonly runs: number };
         /** The first tests that are set aside: they fail on the base too, or pass when repeated. */
         readonly red?: readonly string[];
+        /** The test command for people, where the change has another than the base. */
+        readonly command?: string;
         /** With `passed`: the tests and checks of the base that the change's recipe lacks. */
         readonly gone?: readonly string[];
         /** With `passed`, where the whole suite is too long to run. */

@@ -4,6 +4,7 @@ import type { Tree } from "../tree.ts";
 import { testCommandFor } from "../verify/own-recipe.ts";
 import type { SandboxProject } from "../verify/sandbox-port.ts";
 import { setupWith, type TestCommand } from "../verify/test-command-order.ts";
+import { shortCommandText } from "../verify/usable-test-command.ts";
 import { testTermsOf, withBaseOutcome, type BaseTests } from "./base-tests.ts";
 import type { Event, EventOf } from "./event.ts";
 import { hasProvers, type Started } from "./started.ts";
@@ -31,6 +32,7 @@ export function commandsOf(run: Run, project?: SandboxProject, first?: Tree) {
     test: test && withJunitFiles(test),
     setup: setupWith(config.setup, found?.build ?? null),
     script: found?.script,
+    shown: found && shortCommandText(found),
   };
 }
 

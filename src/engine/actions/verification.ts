@@ -244,7 +244,8 @@ async function judgeUnit(
     );
     if (stale !== null) return testVerdict("failed", stale, judged.tests);
   }
-  const own = await withContracts(judged);
+  const command = await sandbox.ownCommandOf(tree);
+  const own = { ...(await withContracts(judged)), ...(command && { command }) };
   return isAmendment(run, unit) ? await withOtherProjects(own, tree, onto, context) : own;
 }
 

@@ -69,6 +69,8 @@ export interface ActionSandbox extends RunSandbox {
   readonly step: ScriptCheck["run"];
   /** What the tree's own test script does besides the test command. */
   scriptOf(tree: Tree): Promise<ScriptCheck | undefined>;
+  /** The tree's test command for people; undefined if it is that of the run's base. */
+  ownCommandOf(tree: Tree): Promise<string | undefined>;
   /** Any job that is no run of the tests, exactly as it is given. */
   readonly probe: SceneSite["run"];
 }
@@ -197,6 +199,10 @@ export function openRunSandboxes(
       async scriptOf(tree) {
         const script = run.baseTests.findings && (await recipeOf(tree)).script;
         return script && { ...script, run: own.step };
+      },
+      async ownCommandOf(tree) {
+        const { shown } = await recipeOf(tree);
+        return shown === commandsOf(run).shown ? undefined : shown;
       },
       async install(tree) {
         const project = await projectOf?.(run, tree);

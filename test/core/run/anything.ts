@@ -164,6 +164,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       because,
       tests: n,
       red: fc.constantFrom(["red"], undefined),
+      command: fc.constantFrom("vitest", undefined),
       gone: fc.constantFrom(["gone"], undefined),
       part: fc.constant(undefined),
       missed: fc.constantFrom(true, undefined),

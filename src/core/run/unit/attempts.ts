@@ -169,7 +169,7 @@ export function recordVerification(
   // A slow verification on an older head must not replace the one on the current head.
   if (phase.verifiedOnto === context.target && onto !== context.target) return state;
   const runs = (phase.proof?.runs ?? 0) + (own?.runs ?? 1);
-  const more = definedFields({ red, gone, part, provers });
+  const more = definedFields({ command: event.command, red, gone, part, provers });
   const proof = { tests, own: own?.names ?? [], runs, ...more };
   return { ...state, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };
 }

@@ -184,6 +184,8 @@ export interface TestEvidence extends FeatureEvidence {
   readonly runs: number;
   /** The first tests that fail both on the base and with the unit. */
   readonly red?: readonly string[];
+  /** The test command, where it is not the base's. */
+  readonly command?: string;
   /** The tests and checks of the base that no longer run. */
   readonly gone?: readonly string[];
   readonly part?: PartRun;
