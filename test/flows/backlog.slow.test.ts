@@ -330,7 +330,8 @@ it.skipIf(!isolates)(
       const text = projectReply(one).replace(ofProject, "").replace("../src/", "own/");
       const corrects = hasConflict && ["code", "examine"].includes(one.about.task.role);
       if (corrects && !one.turns?.length) return completeSample(one, `ANSWER\n${exporting}`);
-      return completeSample(one, text.startsWith("@@ src/index.js") ? exporting + text : text);
+      const withExport = `ANSWER\nneeds file: package.json, for the export\n${exporting}${text}`;
+      return completeSample(one, text.startsWith("@@ src/index.js") ? withExport : text);
     };
     const files = {
       ...withoutTests,
