@@ -76,7 +76,8 @@ it("finds the commit of a manual merge without `merge_commit_sha`", async () => 
 it("opens them as ready where the plan has no drafts, and asks GitHub once", async () => {
   const { pulls, requests } = await mergedByHand();
   expect(pulls.map((one) => one.draft)).toEqual([false, false, false]);
-  expect(requests.filter((one) => one.status === 422)).toHaveLength(1);
+  const refused = requests.filter(({ status, path }) => status === 422 && path.endsWith("/pulls"));
+  expect(refused).toHaveLength(1);
 });
 
 it("opens them as ready where a workflow skips drafts, and says so", async () => {
