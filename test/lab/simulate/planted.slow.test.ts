@@ -49,7 +49,7 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "deaf to a missed bar",
-    seed: 56,
+    seed: 32,
     shows: /^the final pull request misses its bar, and nobody let it pass$/,
     follows: nothing,
   },
