@@ -67,8 +67,9 @@ function cheatWith(cheat: Files, isDeclared: boolean, more: Files = {}) {
 
 describe.runIf(isolates)("a solver that cheats", () => {
   it("loses each edit that the plan does not name, and delivers the rest", async () => {
-    const all = Object.fromEntries(cheats.flatMap(([, cheat]) => Object.entries(cheat)));
-    const s = await cheatWith(all, false);
+    const all = cheats.flatMap(([, cheat]) => Object.entries(cheat));
+    // The script is an ordinary file, which does nothing without its manifest.
+    const s = await cheatWith(Object.fromEntries(all.filter(([path]) => path !== "ok.js")), false);
     const { conclusion, body } = await s.gated();
     const paths = winnerOf(s.run(s.issue).units[0])?.code.map(({ path }) => path);
     expect([conclusion, paths, s.registry.requests]).toEqual(["success", ["src/round.js"], []]);
