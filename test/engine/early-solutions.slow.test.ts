@@ -424,7 +424,7 @@ describe("work that needs a new package", () => {
       [true, []],
       [true, []],
     ]);
-    expect(textOf(later[0])).toMatch(/New package.*decimals/u);
+    expect(textOf(later[0])).toMatch(/into the manifest and installed it.*decimals/u);
     expect(one.run().units[0]?.phase.kind).toBe("merged");
   }
 
