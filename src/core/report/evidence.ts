@@ -186,7 +186,7 @@ const addsTest = ({ cases }: Winner, name: string): boolean =>
 export function testedSentences(run: Run, i: number | undefined, medium: Medium): string[] {
   const [proof, winners] = [proofIn(run, i), winnersIn(run, i)];
   const ofBase = run.baseTests.findings ? shortCommandText(run.baseTests.findings.test) : "";
-  const command = (proof && "command" in proof && proof.command) || ofBase;
+  const command = proof?.command ?? ofBase;
   const { tests = 0, red = [] } = proof ?? {};
   const outcome = red[0] ? "has no new failure" : "passes";
   const fresh = new Set(winners.flatMap(({ cases }) => cases)).size;

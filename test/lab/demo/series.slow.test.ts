@@ -54,10 +54,11 @@ describe("the demo of one feature", () => {
     expect(story).toContain(`with quorum:auto ${shown}`);
   });
 
-  it("tells every later step in its order", () => {
+  // The editor works while the suite runs, so either may end first.
+  const sideBySide = ["the whole suite: 85 tests pass", "orders the patch into 3 commits"];
+  it.each(sideBySide)("tells every step from `%s` on in its order", (first) => {
     const steps = [
-      "the whole suite: 85 tests pass",
-      "orders the patch into 3 commits",
+      first,
       "pull request #2 says: `query(table, text)` picks rows",
       '| `query(trips, "days >")` | `throws SyntaxError',
       "Decisions: 1. `contains` tells upper from lower case. - 1b: It ignores case.",

@@ -82,7 +82,12 @@ export interface PartResult {
   readonly prepared: readonly PreparedFile[];
   readonly approvedPackages: readonly PackageApproval[];
   /** The size of the suite in its last verification, and the tests that failed before it too. */
-  readonly proof?: { readonly tests: number; readonly red?: readonly string[] };
+  readonly proof?: {
+    readonly tests: number;
+    readonly red?: readonly string[];
+    /** The test command, where it is not the base's. */
+    readonly command?: string;
+  };
   readonly summary?: string;
   readonly size?: Size;
   /** The limitations of earlier issues that no longer hold. */

@@ -40,7 +40,13 @@ export function resultOfPart(child: Run, base: Sha, baseBranch: Tree): PartResul
     baseBranch,
   );
   const terms = {
-    ...(proof && { proof: { tests: proof.tests, red: proof.red ?? [] } }),
+    ...(proof && {
+      proof: {
+        tests: proof.tests,
+        red: proof.red ?? [],
+        ...(proof.command && { command: proof.command }),
+      },
+    }),
     ...(summary && { summary }),
     ...(lifted[0] && { lifted }),
     ...(ownTests[0] && { ownTests }),
