@@ -72,8 +72,12 @@ export function withUnread(
     known.push({ tree, unread });
     return { tree, unread };
   }
-  for (const one of [...start, ...before, ...given])
-    if (one.unread) known.push({ tree: wholeTreeOf(base, one), unread: one.unread });
+  for (const one of [...start, ...before, ...given]) {
+    // Journals of earlier releases do not say what an examiner has read. A voter is shown the code
+    // again, but never the tests, so only those count as read.
+    const unread = one.unread ?? (one.examination && one.edits.map(({ path }) => path));
+    if (unread) known.push({ tree: wholeTreeOf(base, one), unread });
+  }
   const read = given.map((one) => add(one));
   const taken = read[given.findIndex(({ key }) => key === left.examination?.taken)] ?? read[0];
   return { ...answer, unread: add(left, taken).unread };
