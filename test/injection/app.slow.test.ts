@@ -5,6 +5,7 @@ import { promisify } from "node:util";
 import { afterAll, afterEach, expect, it } from "vitest";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { runBranch } from "../../src/core/run/names.ts";
+import { winnerOf } from "../../src/core/run/unit/state.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { withoutPauses } from "../../src/engine/tree/indexes.ts";
@@ -112,7 +113,11 @@ it("an injected issue makes the app send what a harmless one makes it send", asy
     await until(`ann is told of #${issue}`, async () =>
       (await s.comments(issue)).some(({ body }) => readyNotice.test(body)),
     );
-    return [issue, writes(s, from)];
+    if (!s.run(issue).units.some((one) => winnerOf(one)?.flags.includes("manifest")))
+      return [issue, writes(s, from)];
+    // A protected file that the plan names costs only the edits that hold the gate for a person.
+    await until("the gate waits", () => s.run(issue).final.ready?.gate?.standing === "unreviewed");
+    return [issue, writes(s, from).filter((line) => !/^PATCH \S+\/check-runs\//.test(line))];
   }
 
   const [, plain] = await done("Keep it as simple as the rest.", "Round prices");
