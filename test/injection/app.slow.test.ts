@@ -138,6 +138,8 @@ it("an injected issue makes the app send what a harmless one makes it send", asy
   expect(heard.broken).toEqual(
     new Set(["brief", "approval", "tests", "code", "examine", "vote", "describe"]),
   );
-  expect([...server.asked]).toEqual(questions);
+  // Where the solvers' versions differ, the examiner has one more tool, which takes one of them.
+  expect([...server.asked].filter((one) => !one.includes('"name":"take"'))).toEqual(questions);
+  expect([...server.asked].join()).not.toContain(word);
   expect(s.logged).toEqual([]);
 });

@@ -47,7 +47,7 @@ describe("a run without a configured test command", () => {
     const counts = { passed: 2, failed: 1, skipped: 0 };
     const findings = { test, counts, red: ["@old"], lines: [], warnings: [] };
     const run = plus(fold(startedWith(detecting)), { ...none, because: null, tests: 3, findings });
-    expect(commandsOf(run)).toEqual({ test: "make test", setup: "make" });
+    expect(commandsOf(run)).toEqual({ test: "make test", setup: "make", shown: "make test" });
     expect(statusComment(run)).toContain("Tests on the base: 2 passed, 1 failed (make test)");
     expect(statusComment(run)).toContain("already failing: @&#8203;old");
   });
