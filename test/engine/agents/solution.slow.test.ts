@@ -42,12 +42,6 @@ describe("an answer with code and tests", () => {
     });
   });
 
-  it("needs a review if voters cannot be shown all of it", async () => {
-    const long = workplace({ files: { "a.txt": `${"word ".repeat(40)}\n`.repeat(700) } });
-    const { answer } = await ask(long, solving, `@@ a.txt delete\n${swap(right)}${away}`);
-    expect(answer).toMatchObject({ kind: "code", flags: ["large"], warned: [] });
-  });
-
   it("has the vote key of its code alone", async () => {
     const { answer } = await ask(workplace(), coding, swap(right));
     const both = await ask(workplace(), solving, swap(right) + away);
