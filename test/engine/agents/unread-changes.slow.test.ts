@@ -90,12 +90,12 @@ describe("the unread files of a patch", () => {
     expect([await unreadWith(100), await unreadWith(6000)]).toEqual([[], ["test/data.txt"]]);
   });
 
-  it("leave out the tests, but not the code, that an earlier release has examined", async () => {
+  it("leave out the code and tests that an earlier release has examined", async () => {
     const { answer } = await ask(workplace(), examining(short), asItIs);
     assert(answer.kind === "code" && answer.examination !== undefined, "it is examined");
     const suite = { ...tests("data"), edits: patchOf(create("test/data.txt", 5)).edits };
     const stored = { ...long, suite, examination: answer.examination };
-    expect(unreadOf((await ask(workplace(), votingOn(stored), asItIs)).answer)).toEqual(["b.txt"]);
+    expect(unreadOf((await ask(workplace(), votingOn(stored), asItIs)).answer)).toEqual([]);
   });
 
   it("hold the winner's gate, and are named", () => {

@@ -73,9 +73,9 @@ export function withUnread(
     return { tree, unread };
   }
   for (const one of [...start, ...before, ...given]) {
-    // Journals of earlier releases do not say what an examiner has read. A voter is shown the code
-    // again, but never the tests, so only those count as read.
-    const unread = one.unread ?? (one.examination && one.edits.map(({ path }) => path));
+    // Journals of earlier releases do not say what an examiner has read, and later agents are not
+    // shown all of it again.
+    const unread = one.unread ?? (one.examination && []);
     if (unread) known.push({ tree: wholeTreeOf(base, one), unread });
   }
   const read = given.map((one) => add(one));
