@@ -20,6 +20,8 @@ export interface ProposedChange {
   readonly task: string;
   /** The text of the issue and the brief. Values that appear there may appear in code too. */
   readonly words: string;
+  /** The issue alone, where `words` also has what a model wrote. */
+  readonly issue?: string;
   /** Names, or parts of names, of existing tests that test authors may rewrite or remove. */
   readonly outdated: readonly string[];
   /** The most changed lines that a unit is planned to have. */

@@ -291,7 +291,8 @@ export const breakpoint: RedFlag = {
   fix: "Remove it.",
   raised(reading) {
     const found = findNewUse(reading, "breakpoints");
-    const isAsked = /\b(?:debugger|breakpoint|i?pdb|pry|byebug)\b/iu.test(reading.words);
+    const { words, issue = words } = reading;
+    const isAsked = /\b(?:debugger|breakpoint|i?pdb|pry|byebug)\b/iu.test(issue);
     return found && isAsked ? { ...found, severity: "person" } : found;
   },
 };

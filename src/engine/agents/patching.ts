@@ -633,6 +633,7 @@ function proposedIn(
     ...(context.sandbox === null && { syntax: "spoil" as const }),
     ...switchesOf(run.started.config),
   };
+  const issue = issueWithMaterial(run);
   const planned = [...paths, ...paths.map(stemOf)].join(" ");
   const unreleased = [
     ...(isNewProject ? codePathsOf(unit) : []),
@@ -643,9 +644,8 @@ function proposedIn(
     before: tree,
     syntax,
     task: unitText(unit),
-    words:
-      `${issueWithMaterial(run)}\n${unitWithRequirements(context)}\n` +
-      `${planned}\n${unitSpecText(run, unit)}`,
+    issue,
+    words: `${issue}\n${unitWithRequirements(context)}\n${planned}\n${unitSpecText(run, unit)}`,
     outdated: unit.outdated,
     folder: run.started.project?.path,
     provers: proversOf(run.started.config).map(proofRulesOf),

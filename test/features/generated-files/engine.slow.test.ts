@@ -263,8 +263,7 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
     expect(altered.answer).toMatchObject({ flags: ["generated"], lines: 2 });
   });
 
-  // The word is split, because a brief that speaks of a debugger only asks for a review.
-  const stop = "echo debug'ger;' >> src/money.mjs";
+  const stop = "echo 'debugger;' >> src/money.mjs";
   it.each([
     ["a model composed them", { unit: { generate: `grep -q 20 limit.txt || ${stop}` } }, raise],
     [
