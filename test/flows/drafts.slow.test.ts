@@ -76,8 +76,9 @@ it("finds the commit of a manual merge without `merge_commit_sha`", async () => 
 it("opens them as ready where the plan has no drafts, and asks GitHub once", async () => {
   const { pulls, requests } = await mergedByHand();
   expect(pulls.map((one) => one.draft)).toEqual([false, false, false]);
-  const refused = requests.filter(({ status, path }) => status === 422 && path.endsWith("/pulls"));
-  expect(refused).toHaveLength(1);
+  // The first asks whether the App may write workflows.
+  const refused = requests.filter((one) => one.status === 422);
+  expect(refused.map(({ path }) => path.split("/").at(-1))).toEqual(["access_tokens", "pulls"]);
 });
 
 it("opens them as ready where a workflow skips drafts, and says so", async () => {
