@@ -1,7 +1,6 @@
 // The agents of a real run: each task becomes an assignment, and each assignment a conversation
 // with a model.
 import { plansIssues } from "../../features/specification/state.ts";
-import { withoutCodeIfBlind } from "../../features/specification/engine/blind-author.ts";
 import { planAssignment } from "../../features/specification/engine/plan.ts";
 import { outdatedTask } from "../../features/memory/engine/outdated.ts";
 import { rankingTask } from "../editor/rank.ts";
@@ -110,8 +109,7 @@ export function openAgents(
     findOutdated: (listed, place, call) =>
       askReader(outdatedTask(listed), { ...place, read }, call),
     flag: flagManual(syntax),
-    async sample(action, whole, call) {
-      const place = withoutCodeIfBlind(action, whole);
+    async sample(action, place, call) {
       const { started, plan } = place.run;
       const { task } = action;
       const seat = continuationOf(action);

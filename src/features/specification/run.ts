@@ -153,7 +153,7 @@ export function testDuties(run: Run, unit: Unit) {
   return { rule: citationRule(id), section };
 }
 
-/** Null if new tests cite a requirement. The conformance tests look after those that they skip. */
+/** Null if new tests cite a requirement. The coverage table shows those that they skip. */
 export function missingCitationText(run: Run, unit: Unit, { diff }: Patch): string | null {
   const all = sectionsToTest(run, unit).flatMap(requirementsIn);
   const cited = new Set(requirementsCitedIn(diff));

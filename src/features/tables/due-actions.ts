@@ -1,5 +1,5 @@
 // When the actions of features are due. Rows of the core stand among them where order matters.
-import { briefOfConformanceTests, filingActions } from "../specification/run/backlog.ts";
+import { filingActions } from "../specification/run/backlog.ts";
 import { raisingActions } from "../early-decisions/run.ts";
 import type { Brief } from "../../core/brief/brief.ts";
 import { briefToFollowUp } from "../../core/decisions/run/follow-up.ts";
@@ -55,5 +55,4 @@ export const givenBriefs: readonly ((run: Run) => Brief | null)[] = [
   briefToRepair,
   briefToCorrect,
   briefToFollowUp,
-  briefOfConformanceTests,
 ];
