@@ -165,16 +165,14 @@ function lineOf({ section, requirement, work, tests, because }: CoverageRow, who
   const cells = [
     neutral(`§${section.id} ${section.title}${place}`, whole ? 600 : 40),
     neutral(`${id}: ${says}${whole && quote ? ` “${quote}”` : ""}`, whole ? 600 : 100),
-    listFirst(
-      work.map(({ unit }) => neutral(unit, 40)),
-      whole ? Infinity : 4,
-    ) || `**none** ${neutral(because, whole ? 300 : 100)}`.trim(),
+    listFirst([...new Set(work.map(({ unit }) => neutral(unit, 40)))], whole ? Infinity : 4) ||
+      `**none** ${neutral(because, whole ? 300 : 100)}`.trim(),
     listFirst(
       tests.map((name) => neutral(name, whole ? 200 : 100)),
       whole ? 3 : 1,
     ) || "**none**",
     listFirst(
-      work.flatMap(({ pull }) => (pull === null ? [] : `#${pull}`)),
+      [...new Set(work.flatMap(({ pull }) => (pull === null ? [] : `#${pull}`)))],
       whole ? Infinity : 4,
     ),
   ];

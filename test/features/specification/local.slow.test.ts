@@ -23,6 +23,8 @@ it.skipIf(!isolates)(
     expect(git(copy, "show", `${run.branch.name}:src/index.js`)).toContain("x >> 1");
     expect(git(copy, "show", `${run.branch.name}:README.md`)).toMatch(/MUST double[^]*Call it/u);
     expect(coverageDocument(run)).toMatch(/nobody needs it[^]*spec 2a/u);
+    // The first issue has two units, because it also sets up the project.
+    expect(coverageDocument(run)).toMatch(/\| issue 2 \| doubles \(spec 1a\) \| #\d+ \|/u);
   },
   240_000,
 );
