@@ -27,7 +27,7 @@ import { drawSample, observeVersion, recordOutcome } from "./election.ts";
 import { gateFinal, holdGate, postGate } from "./gate.ts";
 import { mergeForward } from "./merge-forward.ts";
 import { optionalSteps } from "./optional-steps.ts";
-import { pollPullRequest } from "./poll-pull-request.ts";
+import { pollUnitPull } from "./poll-pull-request.ts";
 import { dequeueUnit, mergeUnit, openUnitPull, pushUnit } from "./pull-request.ts";
 import { openBranch, openFinal, publishStatus, reopenFinal } from "./run.ts";
 import { testBase, verifyUnit } from "./verification.ts";
@@ -44,7 +44,7 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   describe: describePull,
   push: pushUnit,
   open: openUnitPull,
-  pollPull: (action, context) => pollPullRequest(action, context),
+  pollPull: pollUnitPull,
   postGate,
   merge: mergeUnit,
   dequeue: dequeueUnit,
