@@ -97,7 +97,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   function drain(loaded: LoadedRun): boolean {
     loaded.draining = false;
     if (runs.get(loaded.run.started.run) !== loaded) return false;
-    const { noted } = loaded;
+    const noted = loaded.noted.length > 0 ? [...loaded.endedJobs.splice(0), ...loaded.noted] : [];
     loaded.noted = [];
     const events = noted.length > 0 || mustRaiseFormat(loaded) ? append(loaded, noted) : [];
     if (events === null) return false;

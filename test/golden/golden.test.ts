@@ -36,6 +36,7 @@ const coreKinds: Readonly<
   earlySolutionWritten: true,
   baseTrialStarted: true,
   testRunStarted: true,
+  jobEnded: true,
   timeLimitMet: true,
   baseTested: true,
   observed: true,

@@ -49,6 +49,7 @@ import {
   recordActionFailure,
   settledBy,
 } from "./failed-action-retries.ts";
+import { recordJobTime } from "./jobs.ts";
 import { replaceModels } from "./models.ts";
 import { recordPublication } from "./poll-and-status-intervals.ts";
 import { applyRestored } from "./restored.ts";
@@ -131,6 +132,7 @@ const transitions: { readonly [K in OwnKind]: Apply<K> } = {
   baseTrialStarted: recordBaseTrial,
   baseTested: recordBaseTest,
   testRunStarted: (run) => ({ ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } }),
+  jobEnded: recordJobTime,
   timeLimitMet: (run, { limitMs }) => markStatusStale({ ...run, metLimitMs: limitMs }),
   decided: applyOutcome,
   restored: applyRestored,

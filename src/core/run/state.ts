@@ -13,6 +13,7 @@ import type { CallWait } from "../prompts/call-waits.ts";
 import type { FinalPull } from "../pull-request/state.ts";
 import type { EarlySolution, Event, EventOf, PushedResult } from "./event.ts";
 import type { BaseTests } from "./base-tests.ts";
+import type { JobTimes } from "./jobs.ts";
 import type { BudgetAmount, BudgetLimit, RunForecast, SolverSpend, Spend } from "./spend.ts";
 import type { ShownDiffs } from "./shown-diffs.ts";
 import type { Started } from "./started.ts";
@@ -187,6 +188,7 @@ export interface Run {
   readonly baseTests: BaseTests;
   /** The time limit that tests have met since the last result of the base or a verification. */
   readonly metLimitMs?: number;
+  readonly jobTimes?: JobTimes;
   readonly ci: CiHistory;
 
   // The conversation with people.

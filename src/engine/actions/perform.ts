@@ -1,6 +1,6 @@
 // Performs an action as its row in `actions` says. The loop records the returned events.
 import { assert, type Instant } from "../../core/kernel.ts";
-import { actions, type Action, type ActionKind, type ActionOf } from "../../core/run/action.ts";
+import { actions, keyOf, type Action, type ActionKind, type ActionOf } from "../../core/run/action.ts";
 import { pollFinalWithBacklog } from "../../features/backlog/engine.ts";
 import { featurePerformers } from "../../features/tables/performers.ts";
 import { editUnit } from "../editor/actions.ts";
@@ -17,6 +17,7 @@ import { ifBugRecurs } from "../loop/failures.ts";
 import { bugOf } from "../loop/gate-holds.ts";
 import { Aborted, type LoadedRun } from "../loop/loaded-run.ts";
 import { openRepositorySlots } from "../loop/slots.ts";
+import { timeJobsOf } from "../loop/timed-sandbox.ts";
 import type { Ports, Repository } from "../ports.ts";
 import { openTrees } from "../tree/trees.ts";
 import { openRunSandboxes, projectOf } from "../verification/run-sandbox.ts";
@@ -76,7 +77,7 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
   const now = (): Instant => ports.clock.now();
   const [trees, images] = [openTrees(ports), openImages(ports)];
   const setups = openSetups(ports.journal, ports.setups);
-  const shared = { ports, agents, spending, runs, now, trees, images, setups };
+  const shared = { agents, spending, runs, now, trees, images, setups };
   const sandboxOf = openRunSandboxes(
     ports.sandbox,
     (run, tree) => projectOf(run, trees, tree),
@@ -89,9 +90,11 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
     const tested = () => spending.charge(loaded, { kind: "testRunStarted", at: now() });
     const metLimit = (limitMs: number) =>
       spending.charge(loaded, { kind: "timeLimitMet", at: now(), limitMs });
-    const sandboxUntil = (end: AbortSignal, of = run) => sandboxOf(of, tested, end, metLimit);
+    const timed = timeJobsOf(loaded, keyOf(action), ports.clock);
+    const sandboxUntil = (end: AbortSignal, of = run) => sandboxOf(of, tested, end, metLimit, timed);
     return {
       ...shared,
+      ports: { ...ports, sandbox: ports.sandbox && timed(ports.sandbox, "other") },
       run,
       loaded,
       signal,

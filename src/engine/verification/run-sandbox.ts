@@ -4,6 +4,7 @@ import { assert, ok } from "../../core/kernel.ts";
 import { isSingle, mergedBaseOf } from "../../core/pull-request/state.ts";
 import { recipeForTree } from "../../core/verify/recipe-for-tree.ts";
 import { testTermsOf } from "../../core/run/base-tests.ts";
+import type { JobKind } from "../../core/run/jobs.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
@@ -25,6 +26,7 @@ import { plannedStartOf } from "../../features/application/engine/start.ts";
 import { withApplicationOf } from "../../features/application/model.ts";
 import { applicationOf } from "../../features/application/run.ts";
 import { Aborted } from "../loop/loaded-run.ts";
+import type { TimeJobs } from "../loop/timed-sandbox.ts";
 import { approvedManifestsFor } from "../tree/installed-trees.ts";
 import type { Trees } from "../tree/trees.ts";
 import { openJobOutcomes, processKey } from "./job-outcomes.ts";
@@ -48,6 +50,8 @@ interface JobUse {
   readonly owner: number | null;
   readonly scope: TestScope;
   readonly isCommand?: boolean;
+  readonly kind: JobKind;
+  readonly timed: TimeJobs;
   /** Called for each start of the job. It counts those of the whole suite. */
   readonly tested: () => void;
   readonly metLimit: (limitMs: number) => void;
@@ -89,6 +93,7 @@ export function openRunSandboxes(
   tested: () => void,
   signal?: AbortSignal,
   metLimit?: JobUse["metLimit"],
+  timed?: TimeJobs,
 ) => ActionSandbox {
   const outcomes = openJobOutcomes();
 
@@ -115,7 +120,7 @@ export function openRunSandboxes(
     const outcome = outcomes.once(job, { time, isBase, isCommand, owner }, () => {
       isOwn = true;
       use.tested();
-      return start(sandbox, mayReuseOutcome ? { ...job, mayReuseOutcome } : job);
+      return start(use.timed(sandbox, use.kind), mayReuseOutcome ? { ...job, mayReuseOutcome } : job);
     });
     return outcome.catch((error: unknown) => {
       // The job may belong to other work, whose end does not concern this caller.
@@ -156,7 +161,7 @@ export function openRunSandboxes(
     });
   }
 
-  return (run, tested, signal, metLimit = () => {}) => {
+  return (run, tested, signal, metLimit = () => {}, timed = (box) => box) => {
     const owner = run.started.repository?.id ?? null;
     const { test: command } = commandsOf(run);
     const { limits } = run.started.config;
@@ -167,7 +172,12 @@ export function openRunSandboxes(
       scope,
       tested: isWhole ? tested : () => {},
       metLimit,
+      kind: isWhole ? "suite" : "tests",
+      timed,
     });
+    const asCommand = (kind: JobKind): JobUse => ({ ...of("part"), isCommand: true, kind });
+    const prepare = async (project: SandboxProject) =>
+      (sandbox && (await timed(sandbox, "install").prepare?.(project, signal))) ?? nothingPrepared;
     const testMs = testLimitMs(limits, test);
     const commandMs = commandLimitMs(limits);
     async function recipeOf(tree: Tree) {
@@ -193,7 +203,7 @@ export function openRunSandboxes(
     const toolchains = [...new Set(run.plan.units.flatMap((unit) => unit.toolchains ?? []))];
     const planned = toolchains[0] && { toolchains };
     const probe: SceneSite["run"] = (job, time) =>
-      runOnce({ ...job, signal }, time, { ...of("part"), isCommand: true });
+      runOnce({ ...job, signal }, time, asCommand("scene"));
     const own: ActionSandbox = {
       probe,
       async scriptOf(tree) {
@@ -206,7 +216,7 @@ export function openRunSandboxes(
       },
       async install(tree) {
         const project = await projectOf?.(run, tree);
-        return (project && (await sandbox?.prepare?.(project, signal))) ?? nothingPrepared;
+        return project ? prepare(project) : nothingPrepared;
       },
       async tests(tree, time, scope = "change", base, stop) {
         if (command === null) throw noSandboxError();
@@ -240,7 +250,7 @@ export function openRunSandboxes(
         const usualMs = limits.scriptSeconds * 1000 + 2 * (run.baseTests.findings?.buildMs ?? 0);
         const limitMs = isPatient ? slowMachineFactor * usualMs : usualMs;
         const build = isUnbuilt ? { setup: run.started.config.setup } : { buildsOnDemand: true };
-        const use = { ...of("part"), isCommand: true };
+        const use = asCommand("script");
         const terms = { ...(await shared(job.tree, installsFrom)), ...build, limitMs };
         return runOnce(
           { ...(job.programs?.includes("shell") && planned), ...job, ...terms },
@@ -262,7 +272,7 @@ export function openRunSandboxes(
           ...terms,
           printsReport: true,
         });
-        const use = of("part", command === test?.script?.whole?.command);
+        const use: JobUse = { ...of("part", command === test?.script?.whole?.command), kind: "check" };
         if (!base) return runOnce(await jobOn(tree), time, use);
         const suite = {
           job: await jobOn(tree),
@@ -288,7 +298,7 @@ export function openRunSandboxes(
           application &&
           withApplicationOf(from, job.project, application, run.started.config);
         return leaveOutSetAside(
-          await runJob(sandbox, {
+          await runJob(timed(sandbox, "shell"), {
             ...job,
             ...planned,
             ...(project && { project }),
@@ -300,18 +310,18 @@ export function openRunSandboxes(
       release: async (workspace) => sandbox?.release?.(workspace),
       async generate({ isBase, time = 1, ...job }) {
         const whole = { ...(await shared(job.tree)), ...job, workspace: { name: null } };
-        const use = of(isBase ? "base" : "part", false);
+        const use: JobUse = { ...of(isBase ? "base" : "part", false), kind: "generator" };
         return runOnce({ ...whole, limitMs: commandMs }, time, use);
       },
       async online(job, from) {
         const whole = { ...(await shared(from)), ...job, setup: null, limitMs: commandMs };
-        return runOnce(whole, 1, { ...of("part"), isCommand: true });
+        return runOnce(whole, 1, asCommand("install"));
       },
-      prove: (job) => runOnce({ ...job, signal }, 1, of("part")),
+      prove: (job) => runOnce({ ...job, signal }, 1, { ...of("part"), kind: "prover" }),
       trials: {
-        run: (job) => runOnce({ ...job, signal }, 1, of("base")),
-        probe: (job) => runOnce({ ...job, signal }, 1, of("part")),
-        prepare: async (project) => (await sandbox?.prepare?.(project, signal)) ?? nothingPrepared,
+        run: (job) => runOnce({ ...job, signal }, 1, { ...of("base"), kind: "baseTests" }),
+        probe: (job) => runOnce({ ...job, signal }, 1, { ...of("part"), kind: "trial" }),
+        prepare,
       },
       forget(which) {
         if (which === undefined) doubted.add(owner);

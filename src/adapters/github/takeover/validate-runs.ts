@@ -48,6 +48,7 @@ const eventShape = z.object({
   inputTokens: amount.optional(),
   cachedInputTokens: amount.optional(),
   outputTokens: amount.optional(),
+  ranMs: amount.optional(),
   material: materialShape.optional(),
   findings: z
     .object({ recipe: storedRecipe.optional(), search: searchShape.optional() })
