@@ -70,7 +70,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const schedulePolls = openWakes();
   const polls = openAwaitedPolls(() => ports.journal.flush());
   const slots = openSampleSlots(drain);
-  const working = () => listWorking(runs.values());
+  const working = () => listWorking(runs.values(), clock.now());
   const heartbeat = openHeartbeat(clock, log, working);
   const snapshots = loadedMax < Infinity ? ports.journal.snapshots : undefined;
   const pause = (error: unknown): void => recovery.pause(error);
@@ -440,7 +440,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     read,
     status(id) {
       const loaded = runs.get(id);
-      if (loaded) return liveStatusOf(loaded, find, clock.now());
+      if (loaded) return liveStatusOf(loaded, find, clock.now(), "reply");
       const run = read(id);
       return run && { run, wait: null };
     },

@@ -23,6 +23,7 @@ import { flagging } from "../engine/flagging.ts";
 import { heldCi } from "../engine/held-ci.ts";
 import { lateTests } from "../engine/late-tests.ts";
 import { pushOnto } from "../engine/pushing.ts";
+import { reportingMs } from "../engine/reporting-ms.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 import { eventfulBacklog, reorderedBacklog } from "../features/backlog/backlog.ts";
 import { twoMilestones } from "../features/milestones/story.ts";
@@ -227,6 +228,7 @@ export const stories: Readonly<Record<string, Story>> = {
       },
       5000,
     ),
+  "timed-jobs": () => played({ plan: planOf(unit("u1")), sandbox: reportingMs(90_000) }),
   "time-limit-met": async () => (await lateTests()).one,
   "short-of-money"() {
     const workload = { steps: 16, readTokens: 2000, outputTokens: 7000 };

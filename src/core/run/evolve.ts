@@ -49,7 +49,7 @@ import {
   recordActionFailure,
   settledBy,
 } from "./failed-action-retries.ts";
-import { recordJobTime } from "./jobs.ts";
+import { recordJobTime } from "./job-times.ts";
 import { replaceModels } from "./models.ts";
 import { recordPublication } from "./poll-and-status-intervals.ts";
 import { applyRestored } from "./restored.ts";

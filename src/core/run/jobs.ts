@@ -1,4 +1,4 @@
-// The jobs that a run has the sandbox do: their kinds, and how long each kind usually takes.
+// The jobs that a run has the sandbox do: their kinds, and what is recorded of each.
 import type { Instant } from "../kernel.ts";
 
 /** Journals store the keys. The words are for people. */
@@ -30,7 +30,7 @@ export interface StartedJob {
 export interface EndedJob extends StartedJob {
   /**
    * How long its process ran, without waits for the sandbox and without a kept build or outcome.
-   * Absent for an installation, and for a job that was cancelled or could not start.
+   * Absent where the sandbox does not say, and for a job that was cancelled or could not start.
    */
   readonly ranMs?: number;
   /** Absent unless its process ended by itself. */
@@ -39,21 +39,3 @@ export interface EndedJob extends StartedJob {
 
 /** How long the latest successful jobs of each kind ran, in milliseconds. */
 export type JobTimes = Readonly<Partial<Record<JobKind, readonly number[]>>>;
-
-/** The other kinds run very different commands, so one job says nothing about the next. */
-const comparableKinds: readonly JobKind[] = ["suite", "tests", "scene", "prover"];
-
-const timesMax = 5;
-
-/** A quicker job has found a kept outcome, or needs no forecast. */
-const telltaleMs = 1000;
-
-/** A job that fails may have ended early, so it does not count. */
-export function recordJobTime<T extends { readonly jobTimes?: JobTimes }>(
-  run: T,
-  { job, ranMs = 0, code }: EndedJob,
-): T {
-  if (code !== 0 || ranMs < telltaleMs || !comparableKinds.includes(job)) return run;
-  const times = [...(run.jobTimes?.[job] ?? []), ranMs].slice(-timesMax);
-  return { ...run, jobTimes: { ...run.jobTimes, [job]: times } };
-}

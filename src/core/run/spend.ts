@@ -1,4 +1,5 @@
 // What runs and units take, and what they are expected to take.
+import type { JobTimes } from "./jobs.ts";
 
 /** What samples take. */
 export interface SpendSum {
@@ -71,6 +72,7 @@ export interface Spend {
   readonly calls: number;
   /** Runs of the whole test suite. */
   readonly testRuns: number;
+  readonly jobTimes?: JobTimes;
   readonly samples: number;
   readonly spoiled: Readonly<Record<string, number>>;
   /** Such an agent was told that the budget is nearly used up. */

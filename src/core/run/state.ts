@@ -13,7 +13,6 @@ import type { CallWait } from "../prompts/call-waits.ts";
 import type { FinalPull } from "../pull-request/state.ts";
 import type { EarlySolution, Event, EventOf, PushedResult } from "./event.ts";
 import type { BaseTests } from "./base-tests.ts";
-import type { JobTimes } from "./jobs.ts";
 import type { BudgetAmount, BudgetLimit, RunForecast, SolverSpend, Spend } from "./spend.ts";
 import type { ShownDiffs } from "./shown-diffs.ts";
 import type { Started } from "./started.ts";
@@ -141,6 +140,8 @@ interface StatusComment {
   } | null;
   /** The open questions that people were notified of, and how many there were in all. */
   readonly asked?: { readonly open: readonly string[]; readonly count: number };
+  /** The keys of the samples whose answers Quorum is checking. Like `shown`, no event sets this. */
+  readonly answersInCheck?: ReadonlySet<string>;
 }
 
 /** What has become of the models in `started.models`. */
@@ -188,7 +189,6 @@ export interface Run {
   readonly baseTests: BaseTests;
   /** The time limit that tests have met since the last result of the base or a verification. */
   readonly metLimitMs?: number;
-  readonly jobTimes?: JobTimes;
   readonly ci: CiHistory;
 
   // The conversation with people.

@@ -173,7 +173,8 @@ export function openCalls(action: AgentAction, context: ActionContext, conversat
     const step = loaded.steps.get(action);
     if (step) loaded.steps.set(action, { ...step, ...change });
   };
-  const onStep = (says: string): void => updateStep({ says, since: context.now() });
+  const onStep = (says: string, isInCheck = false): void =>
+    updateStep({ says, isInCheck, since: context.now() });
   const caller = { drawn, unit, loaded, ports, spending, signal };
   const onWait = reportWaits(context, onStep);
   const call = openPaidCalls({ ...caller, onWait, action, modelName: name ?? "the model" });

@@ -1,6 +1,12 @@
 // Performs an action as its row in `actions` says. The loop records the returned events.
 import { assert, type Instant } from "../../core/kernel.ts";
-import { actions, keyOf, type Action, type ActionKind, type ActionOf } from "../../core/run/action.ts";
+import {
+  actions,
+  keyOf,
+  type Action,
+  type ActionKind,
+  type ActionOf,
+} from "../../core/run/action.ts";
 import { pollFinalWithBacklog } from "../../features/backlog/engine.ts";
 import { featurePerformers } from "../../features/tables/performers.ts";
 import { editUnit } from "../editor/actions.ts";
@@ -91,7 +97,8 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
     const metLimit = (limitMs: number) =>
       spending.charge(loaded, { kind: "timeLimitMet", at: now(), limitMs });
     const timed = timeJobsOf(loaded, keyOf(action), ports.clock);
-    const sandboxUntil = (end: AbortSignal, of = run) => sandboxOf(of, tested, end, metLimit, timed);
+    const sandboxUntil = (end: AbortSignal, of = run) =>
+      sandboxOf(of, tested, end, metLimit, timed);
     return {
       ...shared,
       ports: { ...ports, sandbox: ports.sandbox && timed(ports.sandbox, "other") },

@@ -49,8 +49,11 @@ export interface Workplace {
   readonly windowTokens?: number | null;
   /** Absent where a sample that is interrupted starts again. */
   readonly saved?: SavedConversation;
-  /** Hears what the agent does next, in a few words that may quote a model: "runs npm test". */
-  readonly onStep?: (step: string) => void;
+  /**
+   * Hears what the agent does next, in a few words that may quote a model: "runs npm test".
+   * @param isInCheck it has answered, and the next step is Quorum's.
+   */
+  readonly onStep?: (step: string, isInCheck?: boolean) => void;
   /** Hears that the agent has handed in edits of the unit's patch, before they are tried. */
   readonly onCorrection?: () => void;
 }

@@ -467,7 +467,7 @@ async function useTools(uses: readonly ToolUse[], talk: Conversation) {
   if (answer && (!hasFailed || isLast)) {
     progress.results = results;
     if (others.length > 0) await saveProgress(talk);
-    context.onStep?.("has its answer tested");
+    context.onStep?.("has its answer tested", true);
     const hasAnotherTurn = progress.repliesLeft > 1 && progress.answersLeft > 1;
     return { results, checked: await assignment.check({ ...answer, hasAnotherTurn }) };
   }

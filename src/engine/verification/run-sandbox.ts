@@ -120,7 +120,10 @@ export function openRunSandboxes(
     const outcome = outcomes.once(job, { time, isBase, isCommand, owner }, () => {
       isOwn = true;
       use.tested();
-      return start(use.timed(sandbox, use.kind), mayReuseOutcome ? { ...job, mayReuseOutcome } : job);
+      return start(
+        use.timed(sandbox, use.kind),
+        mayReuseOutcome ? { ...job, mayReuseOutcome } : job,
+      );
     });
     return outcome.catch((error: unknown) => {
       // The job may belong to other work, whose end does not concern this caller.
@@ -272,7 +275,10 @@ export function openRunSandboxes(
           ...terms,
           printsReport: true,
         });
-        const use: JobUse = { ...of("part", command === test?.script?.whole?.command), kind: "check" };
+        const use: JobUse = {
+          ...of("part", command === test?.script?.whole?.command),
+          kind: "check",
+        };
         if (!base) return runOnce(await jobOn(tree), time, use);
         const suite = {
           job: await jobOn(tree),
