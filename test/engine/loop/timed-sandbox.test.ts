@@ -2,7 +2,6 @@
 import { describe, expect, it } from "vitest";
 import { statusReply } from "../../../src/core/report/status-comment.ts";
 import { explainRun } from "../../../src/core/report/why.ts";
-import type { Event } from "../../../src/core/run/event.ts";
 import { planOf, unit } from "../../core/run/facts.ts";
 import { backlogStage } from "../../features/backlog/backlog.ts";
 import { reportingMs } from "../reporting-ms.ts";
@@ -10,7 +9,7 @@ import { minute, stage, type Play, type Stage } from "../stage.ts";
 
 const plan = planOf(unit("u1"));
 const never = new Promise<never>(() => {});
-const eventsOf = (one: Stage) => [...one.journal.read(one.started.run)].flat() as Event[];
+const eventsOf = (one: Stage) => [...one.journal.read(one.started.run)].flat();
 
 /** The answers to `/quorum status` and `/quorum why`, and the terminal's lines. */
 function repliesOf(one: Stage): readonly string[] {
