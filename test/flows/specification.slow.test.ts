@@ -53,11 +53,12 @@ it.skipIf(!isolates)(
       );
     expect(seenBy("Add half")[0]).toContain("[§2]");
     expect(seenBy("Add half")[0]).not.toContain("[§3]");
-    // A solver is at work on the second issue while it is planned, so a split would waste that.
-    const brief = prompts.find(
-      ({ about }) => about.part === "Add half" && about.task.role === "brief",
-    );
-    expect(brief?.system).toContain("exceeds 2500 lines");
+    const briefOf = (part: string | null) =>
+      prompts.find(({ about }) => about.part === part && about.task.role === "brief");
+    expect(JSON.stringify(briefOf(null))).toContain("nearly 2000 lines");
+    // An issue is not divided again, not even the first, on which no solver has begun by then.
+    expect(briefOf("Add twice")?.system).toContain("only what exceeds 2500 lines");
+    expect(briefOf("Add half")?.system).toContain("exceeds 2500 lines");
     expect(prompts.filter(({ about }) => about.task.role === "reading")).toHaveLength(1);
 
     const final = (await s.pulls()).find(({ base }) => base.ref === "main");

@@ -42,26 +42,26 @@ citationRule: >-
 
 planTask: >-
   You lead the team that will build what this issue and its specification describe. Write its backlog:
-  ordinary issues that are solved one after another, each on the code of those before it. Order them as
-  a good team would. The first is a thin version that runs from end to end, through the public
-  interface that the issue names. Each later one adds one capability that users can try, and leaves a
-  program that works. Do not divide the work by layers or files, and design nothing: the authors read
-  the sections themselves. Where a rule shapes the whole design, such as how data is represented or
-  errors are reported, give its section to the first issue too.
+  as few ordinary issues as the size of the work allows. They are solved one after another, each on the
+  code of those before it. The first runs from end to end, through the public interface that the issue
+  names. Each later one adds capabilities that users can try, and leaves a program that works. Do not
+  divide the work by layers or files, and design nothing: the authors read the sections themselves.
+  Where a rule shapes the whole design, such as how data is represented or errors are reported, give
+  its section to the first issue too.
 
 planForm: |-
-  part: Read and print numbers
+  part: Read, print and calculate with numbers
   does: A few sentences on what users can do afterwards, and on what is left to later issues.
   sections: 2.1, 2.3, 4-4.2
-  lines: 700
+  lines: 1900
 
-  part: Round to a precision
+  part: Round numbers, and format them for a locale
   does: …
   sections: 5
-  lines: 600
+  lines: 1500
   after: 1
 
-  Write one `part:` for each issue, with a title that says what users get. Every issue is reviewed at about the same price, so join related capabilities until it takes nearly {{linesMax}} lines of code without tests. A small specification is one issue.
+  Write one `part:` for each issue, with a title that says what users get. Every issue is reviewed at about the same price, so join capabilities until it takes nearly {{linesMax}} lines of code without tests, also in the first. Work that takes no more is one issue.
   sections: those that it implements or must know, examples included. An id includes its subsections and the introductions above it, and a section may serve several issues. Each issue tests its own sections, so name a section also in the issue that completes it, and plan no issue of tests alone. Authors are shown {{charsMax}} chars of them, and can look up as much again. Do not restate them in does. To read sections yourself, request `READ §2.3`.
   after: the earlier issues, counted from 1, without which it cannot be built.
 

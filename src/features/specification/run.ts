@@ -147,9 +147,9 @@ export function testDuties(run: Run, unit: Unit) {
   const requirements = sectionsToTest(run, unit).flatMap(requirementsIn);
   const id = requirements[0]?.id;
   if (id === undefined) return null;
-  const { config } = run.started;
+  const charsMax = specLimits(run.started.config).requirements;
   const list = requirements.map((one) => `${one.id} ${one.says}`).join("\n");
-  const section: Section = ["requirements to cite", clipText(list, specLimits(config).unit / 3)];
+  const section: Section = ["requirements to cite", clipText(list, charsMax)];
   return { rule: citationRule(id), section };
 }
 
