@@ -31,7 +31,6 @@ import { answerText } from "../../core/decisions/model.ts";
 import { answersIn, listedDecisions } from "../../core/decisions/run/listed.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
 import {
-  earlierIssueSections,
   isIssueRequest,
   lookUpIssues,
   withEarlierIssues,
@@ -146,12 +145,6 @@ export const issueSections = (run: Run): readonly Section[] => [
       .flatMap((one) => (one.route && one.route !== "round" ? quotedText(one) : []))
       .join("\n\n"),
   ],
-];
-
-/** For a reader who holds results against the issue, whose terms an earlier issue may define. */
-export const issueAndEarlierSections = ({ run, earlier = [] }: Workplace): readonly Section[] => [
-  ...issueSections(run),
-  ...earlierIssueSections(earlier, issueOf(run)),
 ];
 
 /** Changelogs and comments often cite it. An issue that is a file has none. */

@@ -58,7 +58,6 @@ import { askReader, readingTask } from "./reader.ts";
 import { withOutdatedTests } from "./solving/outdated-tests.ts";
 import { runOnVersion } from "./run-examples.ts";
 import { testsAssignment } from "./solving/tests.ts";
-import { judgeDecisions } from "./examining/judge-decisions.ts";
 import { tryPostponed } from "./examining/review-try.ts";
 import { examinerAssignment, voterAssignment } from "./examining/unit-examiner.ts";
 import { openTranscript, withUnread } from "./examining/unread-changes.ts";
@@ -136,9 +135,9 @@ export function openAgents(
         );
         const { onReply, ...transcript } = openTranscript();
         const given = await converse(assignment, shown ?? context, terms, measured, onReply);
-        const tried =
-          own && (await tryPostponed(withUnread(given, task, own, transcript), assignment, own));
-        const answer = tried ? await judgeDecisions(tried, task, own, call) : given;
+        const answer = own
+          ? await tryPostponed(withUnread(given, task, own, transcript), assignment, own)
+          : given;
         return assignment.finish?.(answer) ?? answer;
       });
     },

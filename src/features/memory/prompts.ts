@@ -66,7 +66,7 @@ const titleLine = ({ number, text }: EarlierIssue): string =>
  * The most relevant earlier issues, and what they left open.
  * @param words what the agent works on.
  */
-export function earlierIssueSections(
+function earlierIssueSections(
   earlier: readonly EarlierIssue[],
   words: string,
   charsMax = issuesCharsMax,
