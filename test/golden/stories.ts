@@ -1,5 +1,4 @@
 // Runs worth keeping: played in virtual time, recorded once, folded for ever.
-import { answeredBacklog } from "../features/early-decisions/story.ts";
 import { playedWithoutBrowser } from "../features/application/blind.ts";
 import * as planning from "./planning.ts";
 import * as ports from "./ports.ts";
@@ -534,7 +533,6 @@ export const stories: Readonly<Record<string, Story>> = {
   ...mended,
   backlog: eventfulBacklog,
   "overtaking-in-a-backlog": eventfulBacklog,
-  "answered-in-a-backlog": answeredBacklog,
   "reordered-backlog": reorderedBacklog,
   "overruled-in-a-backlog": overrulingBacklog,
   async "part-of-a-backlog"() {

@@ -47,11 +47,4 @@ const questionOf =
     return { asked: { task, sections, form }, decisions };
   };
 
-/** So many of an issue's decisions are shown while later issues are under way. */
-export const raisedMax = 2;
-
 export const rankingQuestion = questionOf(prompts("rank"), prompts("rankForm", { open: 10 }));
-export const raisingQuestion = questionOf(
-  prompts("raise"),
-  prompts("raiseForm", { open: raisedMax }),
-);

@@ -22,14 +22,3 @@ rankForm: |-
   open: 3 because the default is stored, and hard to change later
   Then all others in one line, in their order:
   folded: 5 1+9 2
-
-raise: >-
-  You choose what a busy maintainer is asked while the work goes on. One issue of a backlog is solved,
-  and its agents have listed the points that it left open, with the reading that the code takes. Name
-  those on which the later issues will build: their rules use the state, value or term that the point
-  defines, so that a wrong guess would spread. A point that a later issue settles, or that none uses,
-  can wait until the end.
-
-raiseForm: |-
-  A line for each such point, at most {{open}}, the most important first, or `open: none`:
-  open: 3 because #14 starts a job only in this state

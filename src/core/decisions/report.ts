@@ -97,7 +97,7 @@ const withOptions = (
   );
 
 /** An answer that would change one of the `shown`. */
-export function exampleAnswer(decisions: readonly ListedDecision[], shown = decisions): string {
+function exampleAnswer(decisions: readonly ListedDecision[], shown = decisions): string {
   const open = shown.find(({ answer, others }) => answer === undefined && others[0]);
   return open ? `${decisions.indexOf(open) + 1}${open.taken === 1 ? "a" : "b"}` : "1a";
 }
@@ -107,12 +107,12 @@ export function exampleAnswer(decisions: readonly ListedDecision[], shown = deci
  * one.
  * @param all in the order of their numbers.
  */
-export function decisionItems(
+function decisionItems(
   run: Run,
   all: readonly ListedDecision[],
   shown: readonly ListedDecision[],
   medium: Medium,
-  { hasBoxes = false, ranking }: { hasBoxes?: boolean; ranking?: Ranking | undefined } = {},
+  { hasBoxes, ranking }: { hasBoxes: boolean; ranking: Ranking | undefined },
 ): readonly string[] {
   const keys = all.map(rankKey);
   return shown.map((one, n) => {

@@ -1,6 +1,5 @@
 // When the actions of features are due. Rows of the core stand among them where order matters.
 import { filingActions } from "../specification/run/backlog.ts";
-import { raisingActions } from "../early-decisions/run.ts";
 import type { Brief } from "../../core/brief/brief.ts";
 import { briefToFollowUp } from "../../core/decisions/run/follow-up.ts";
 import { messageActions } from "../../core/messages/run/transitions.ts";
@@ -35,7 +34,6 @@ export const dueInRun: readonly ((run: Run) => readonly TimedAction[])[] = [
   riskActions,
   childClosings,
   lineActions,
-  raisingActions,
   filingActions,
   milestoneActions,
 ];
