@@ -1,8 +1,4 @@
 // What the engine asks of agents: samples and observations. A simulation puts its own in place.
-import type { Statements } from "../../features/memory/prompts.ts";
-import type { Outdated } from "../../core/election/examination.ts";
-import type { RankingQuestion } from "../../core/decisions/prompts.ts";
-import type { Ranking } from "../../core/decisions/model/ranking.ts";
 import type { Answer, Observation } from "../../core/election/election.ts";
 import type { Result } from "../../core/kernel.ts";
 import type { LostLines } from "../../core/patch/refit.ts";
@@ -91,8 +87,6 @@ export interface Agents {
   /** The tested commits into which a patch is ordered, or why there are none. */
   readonly edit?: ReadingAgent<Editing, readonly PlannedCommit[]>;
   readonly describe?: ReadingAgent<ActionOf<"describe">, Text>;
-  readonly rank?: ReadingAgent<RankingQuestion, Ranking | null>;
-  readonly findOutdated?: ReadingAgent<Statements, Outdated>;
   /** The test files that the change from `base` to `tree` can touch; null for all. */
   affected?(base: Tree, tree: Tree): Promise<readonly Path[] | null>;
   /** The diff of what the base has changed that bears on a patch; empty if nothing does. */

@@ -2,8 +2,6 @@
 // with a model.
 import { plansIssues } from "../../features/specification/state.ts";
 import { planAssignment } from "../../features/specification/engine/plan.ts";
-import { outdatedTask } from "../../features/memory/engine/outdated.ts";
-import { rankingTask } from "../editor/rank.ts";
 import type { Role, Task } from "../../core/election/election.ts";
 import { assert, digest } from "../../core/kernel.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
@@ -104,9 +102,6 @@ export function openAgents(
       askReader(editorTaskFor(editing, place), { ...place, read }, call),
     describe: (action, place, call) =>
       askReader(describerTaskFor(action, place), { ...place, read }, call),
-    rank: (question, place, call) => askReader(rankingTask(question), { ...place, read }, call),
-    findOutdated: (listed, place, call) =>
-      askReader(outdatedTask(listed), { ...place, read }, call),
     flag: flagManual(syntax),
     async sample(action, place, call) {
       const { started, plan } = place.run;

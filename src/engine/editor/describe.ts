@@ -1,19 +1,16 @@
 // The editor writes a pull request's description. Whatever fails, Quorum lists the facts itself.
-import { findOutdated } from "../../features/memory/engine/outdated.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { isBundle } from "../../core/comparison/readable-diff.ts";
 import { copiedIn } from "../../core/patch/generated-files.ts";
 import { changesBetween } from "../tree/merge.ts";
-import { allEnded } from "../verification/sandbox.ts";
-import { rankDecisions } from "./rank.ts";
 import { sharesOfTexts } from "../../core/context/view.ts";
 import type { Winner } from "../../core/election/outcome.ts";
 import { no, ok } from "../../core/kernel.ts";
 import { splitOverview } from "../../core/prompts/overview.ts";
 import { describeTask } from "../../core/prompts/prompt.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import { isAmendment, isSingle, withFinal } from "../../core/pull-request/state.ts";
+import { isAmendment, isSingle } from "../../core/pull-request/state.ts";
 import { winnersIn } from "../../core/report/evidence.ts";
 import { countUnfoldedWords, inTerminal, onGitHub } from "../../core/report/medium.ts";
 import { finalPull, unitPull } from "../../core/report/pull-request.ts";
@@ -64,11 +61,9 @@ export const describePull: Performer<"describe"> = async (action, context) => {
     .catch(ifBugRecurs(run, action, withoutPictures, "Taking them"));
   // A backlog's issues have no patches here, so its editor needs the code that they started from.
   const base = run.started.backlog && { base: await trees.at(run, run.started.base.head) };
-  const outdated = await findOutdated(action, tree, context);
-  const informed = outdated ? { ...context, run: withFinal(run, { outdated }) } : context;
   const writing = askWithoutBlocking(
     action,
-    informed,
+    context,
     async (place, call) =>
       (await agents.describe?.(action, { ...place, ...base, tree }, call)) ??
       no("there is no editor"),
@@ -76,11 +71,8 @@ export const describePull: Performer<"describe"> = async (action, context) => {
     (written) => (written.ok ? written.value : textWithoutEditor(run, unit)),
     ifBugRecurs(run, action, (bug) => ({ ...textWithoutEditor(run, unit), bug })),
   );
-  const [text, ranking] = await allEnded([writing, rankDecisions(action, informed)]);
-  const description = { ...text, work, ...(pictures && { pictures }), ...(ranking && { ranking }) };
-  return [
-    { kind: "described", at: context.now(), unit, description, ...(outdated && { outdated }) },
-  ];
+  const description = { ...(await writing), work, ...(pictures && { pictures }) };
+  return [{ kind: "described", at: context.now(), unit, description }];
 };
 
 const withoutPictures = (because: string) => ({ pairs: [], because });

@@ -56,13 +56,9 @@ const holdsLine = /^[-*` ]{0,4}still holds:(.*)\n?/gimu;
 
 /**
  * Takes the lines `overrules:`, `confirms:` and `still holds:` out of an answer.
- * @param wordsFor the text that must have the quote which overrules a point.
+ * @param issue the text that must have the quote which overrules a point.
  */
-export function readVerdicts(
-  answer: string,
-  points: readonly Point[],
-  wordsFor: (point: Point) => string,
-) {
+export function readVerdicts(answer: string, points: readonly Point[], issue: string) {
   const overruling = readNames(answer, overrulesLine);
   const confirming = readNames(overruling.rest, confirmsLine);
   const { names: holding, rest } = readNames(confirming.rest, holdsLine);
@@ -72,7 +68,7 @@ export function readVerdicts(
     const [, id = "", words = ""] = /^\W*(\d+\.\d+)[\s:,–—-]*(.*)/u.exec(line) ?? [];
     const quote = /^["“](.*)["”]/u.exec(words)?.[1] ?? words;
     const point = points.find((one) => one.id === id);
-    if (point && isQuoted(quote, wordsFor(point)))
+    if (point && isQuoted(quote, issue))
       [quotes[id], reversed[id]] = [quote, overruling.names.includes(line)];
     else unfounded.push(line);
   }
