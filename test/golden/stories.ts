@@ -1,4 +1,5 @@
 // Runs worth keeping: played in virtual time, recorded once, folded for ever.
+import { fullAnswer, readRun } from "../core/decisions/reading.ts";
 import { playedWithoutBrowser } from "../features/application/blind.ts";
 import * as planning from "./planning.ts";
 import * as ports from "./ports.ts";
@@ -533,6 +534,7 @@ export const stories: Readonly<Record<string, Story>> = {
   ...mended,
   backlog: eventfulBacklog,
   "overtaking-in-a-backlog": eventfulBacklog,
+  "decisions-read": () => readRun([fullAnswer]),
   "reordered-backlog": reorderedBacklog,
   "overruled-in-a-backlog": overrulingBacklog,
   async "part-of-a-backlog"() {

@@ -30,11 +30,7 @@ import { hasOwnRecipe } from "../../core/verify/own-recipe.ts";
 import { answerText } from "../../core/decisions/model.ts";
 import { answersIn, listedDecisions } from "../../core/decisions/run/listed.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
-import {
-  isIssueRequest,
-  lookUpIssues,
-  withEarlierIssues,
-} from "../../features/memory/prompts.ts";
+import { isIssueRequest, lookUpIssues, withEarlierIssues } from "../../features/memory/prompts.ts";
 import { decidedText, quotedText } from "../../core/messages/prompts.ts";
 import { standingDemandsOf } from "../../core/messages/run/state.ts";
 import { pointForJudges } from "../../core/open-points/prompts.ts";

@@ -23,6 +23,7 @@ import { withScenes } from "../../features/application/engine/agents.ts";
 import { needsQuestion, parseNeeds } from "../../features/backlog/engine/needs.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
 import { refuseMistypedContracts } from "../../features/contracts/engine.ts";
+import { decisionsTaskFor } from "../editor/decision-reader.ts";
 import { describerTaskFor } from "../editor/describe.ts";
 import { editorTaskFor } from "../editor/editor.ts";
 import { inheritGenerators, withNamedGenerators } from "../../features/generated-files/engine.ts";
@@ -102,6 +103,8 @@ export function openAgents(
       askReader(editorTaskFor(editing, place), { ...place, read }, call),
     describe: (action, place, call) =>
       askReader(describerTaskFor(action, place), { ...place, read }, call),
+    readDecisions: (material, place, call) =>
+      askReader(decisionsTaskFor(material), { ...place, read }, call),
     flag: flagManual(syntax),
     async sample(action, place, call) {
       const { started, plan } = place.run;

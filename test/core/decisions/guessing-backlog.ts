@@ -5,7 +5,6 @@ import { assert } from "../../../src/core/kernel.ts";
 import { issues, lineOfIssues, type Turn } from "../assembly-line/line.ts";
 import { choice } from "./facts.ts";
 import { claim, decision, having } from "../run/answers.ts";
-import { minute } from "../../engine/stage.ts";
 
 type Play = Parameters<typeof lineOfIssues>[0];
 
