@@ -1,6 +1,7 @@
 // The question for the reader of decisions, and the lines of its answer that name things by number.
 import { sharesOfTexts } from "../context/view.ts";
-import { claimLine, decisionsMax, type Claim } from "../election/examination.ts";
+import { claimLine, decisionsMax, type Claim, type Decision } from "../election/examination.ts";
+import type { WrittenClaims } from "../prompts/examine.ts";
 import type { AgentQuestion, Section } from "../prompts/question.ts";
 import { clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
@@ -19,6 +20,20 @@ export interface Notes {
   readonly faults: readonly (Claim & { readonly id: string })[];
   /** Those of its earlier issues. */
   readonly limitations: readonly string[];
+}
+
+/** The decisions that the reader has written, by their numbers, and its other lines. */
+export interface ReaderAnswer {
+  readonly statements: readonly (readonly [number, Decision])[];
+  readonly rest: string;
+}
+
+export interface ReaderJob {
+  readonly asked: AgentQuestion;
+  /** Gives the statements that have a result, and a row for each call that the reader has added. */
+  run(
+    written: WrittenClaims,
+  ): Promise<Pick<ReaderAnswer, "statements"> & { readonly rows: readonly string[] }>;
 }
 
 /** Its words are a person's, or have their letter from a plan or an earlier reading. */

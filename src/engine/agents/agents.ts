@@ -1,4 +1,5 @@
 // What the engine asks of agents: samples and observations. A simulation puts its own in place.
+import type { ReaderAnswer, ReaderJob } from "../../core/decisions/prompts.ts";
 import type { Answer, Observation } from "../../core/election/election.ts";
 import type { Result } from "../../core/kernel.ts";
 import type { LostLines } from "../../core/patch/refit.ts";
@@ -16,7 +17,6 @@ import type { Reading } from "../../core/messages/model/message.ts";
 import type { Message } from "../../core/messages/run/state.ts";
 import type { PullPage } from "../../features/pull-page/model.ts";
 import type { ChecksToRead, Diagnosis } from "../../features/red-ci/model/diagnosis.ts";
-import type { ReaderAnswer, ReaderMaterial } from "../editor/decision-reader.ts";
 import type { SavedConversation } from "../loop/conversations.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 
@@ -88,7 +88,7 @@ export interface Agents {
   /** The tested commits into which a patch is ordered, or why there are none. */
   readonly edit?: ReadingAgent<Editing, readonly PlannedCommit[]>;
   readonly describe?: ReadingAgent<ActionOf<"describe">, Text>;
-  readonly readDecisions?: ReadingAgent<ReaderMaterial, ReaderAnswer>;
+  readonly readDecisions?: ReadingAgent<ReaderJob, ReaderAnswer>;
   /** The test files that the change from `base` to `tree` can touch; null for all. */
   affected?(base: Tree, tree: Tree): Promise<readonly Path[] | null>;
   /** The diff of what the base has changed that bears on a patch; empty if nothing does. */

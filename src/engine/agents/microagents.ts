@@ -103,8 +103,7 @@ export function openAgents(
       askReader(editorTaskFor(editing, place), { ...place, read }, call),
     describe: (action, place, call) =>
       askReader(describerTaskFor(action, place), { ...place, read }, call),
-    readDecisions: (material, place, call) =>
-      askReader(decisionsTaskFor(material), { ...place, read }, call),
+    readDecisions: (job, place, call) => askReader(decisionsTaskFor(job), { ...place, read }, call),
     flag: flagManual(syntax),
     async sample(action, place, call) {
       const { started, plan } = place.run;

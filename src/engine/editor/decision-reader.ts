@@ -1,7 +1,7 @@
 // Beside the editor, one reader lists and ranks the decisions of the finished code. It starts from
 // those that examiners and voters have noted, and they stand if it gives no usable answer.
 import { isQuoted } from "../../core/brief/issue.ts";
-import { rankKey, readRanking } from "../../core/decisions/model/ranking.ts";
+import { readRanking } from "../../core/decisions/model/ranking.ts";
 import { restatementOf, resultKey } from "../../core/decisions/model/reading.ts";
 import {
   isFixed,
@@ -9,6 +9,8 @@ import {
   readVerdicts,
   resultsFeedback,
   type Notes,
+  type ReaderAnswer,
+  type ReaderJob,
 } from "../../core/decisions/prompts.ts";
 import { decisionsOfUnit, listedDecisions } from "../../core/decisions/run/listed.ts";
 import type { Description } from "../../core/editor/model/description.ts";
@@ -17,7 +19,6 @@ import { decisionsMax, type Decision, type Outdated } from "../../core/election/
 import { definedFields, no, ok } from "../../core/kernel.ts";
 import { claimRules, readClaims, type WrittenClaims } from "../../core/prompts/examine.ts";
 import { decisionsTask } from "../../core/prompts/prompt.ts";
-import type { Section } from "../../core/prompts/question.ts";
 import { hasBecomeReady, isFinalProposed, isSingle } from "../../core/pull-request/state.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { winnersIn } from "../../core/report/evidence.ts";
@@ -46,21 +47,6 @@ import type { ReaderTask } from "../agents/reader.ts";
 import { OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { allEnded } from "../verification/sandbox.ts";
-
-export interface ReaderMaterial {
-  readonly tree: Tree;
-  readonly sections: readonly Section[];
-  /** The words that a decision may quote. */
-  readonly demands: string;
-  readonly notes: Notes;
-  readonly prober: Prober;
-}
-
-/** The decisions that the reader has written, by their numbers, and its other lines. */
-export interface ReaderAnswer {
-  readonly statements: readonly (readonly [number, Decision])[];
-  readonly rest: string;
-}
 
 export type ReaderResult = Pick<Description, "ranking" | "reading"> & {
   readonly outdated?: Outdated;
@@ -96,10 +82,14 @@ export async function readDecisions(
     ...issueSections(run),
     ["the change, without its tests", diffOfWork()] as const,
   ];
+  const setupExample = prober.harness && claimRules(prober.harness).setupExample;
   const demands = [issueWithMaterial(run), ...notes.issues.map(({ text }) => text)].join("\n");
-  const material = { tree, sections, demands, notes, prober };
+  const job: ReaderJob = {
+    asked: readerQuestion(sections, notes, setupExample),
+    run: (written) => runStatements(written, notes.decisions, tree, { prober, demands }),
+  };
   const ask: Asking<ReaderAnswer> = (place, call) =>
-    agents.readDecisions?.(material, { ...place, tree }, call);
+    agents.readDecisions?.(job, { ...place, tree }, call);
   const answer = await askWithoutBlocking(action, context, ask, null, "decisions");
   return resultOf(answer.ok ? answer.value : noAnswer, notes, listedDecisions(run, i));
 }
@@ -182,14 +172,12 @@ async function gatherNotes(
 const noAnswer: ReaderAnswer = { statements: [], rest: "" };
 
 /** The reader runs nothing itself, so it is shown once what its own calls give. */
-export function decisionsTaskFor(material: ReaderMaterial): ReaderTask<ReaderAnswer> {
-  const { sections, notes, prober } = material;
-  const setupExample = prober.harness && claimRules(prober.harness).setupExample;
+export function decisionsTaskFor(job: ReaderJob): ReaderTask<ReaderAnswer> {
   const given: { first?: ReaderAnswer } = {};
   return {
-    key: `decisions/${notes.decisions.map(rankKey).join()}`,
+    key: "decisions",
     about: { task: decisionsTask, unit: null },
-    asked: readerQuestion(sections, notes, setupExample),
+    asked: job.asked,
     memory: { given },
     earlier: () => given.first,
     async parse(body) {
@@ -197,37 +185,35 @@ export function decisionsTaskFor(material: ReaderMaterial): ReaderTask<ReaderAns
       const written = readClaims(body);
       const rest = readRanking(written.rest, new Map()) ? written.rest : given.first?.rest;
       if (rest === undefined) return no("No line begins with `open:`.");
-      const all = await runStatements(written, material);
-      const value = { statements: all.filter(([, one]) => isShown(one, prober)), rest };
-      const unseen = all.filter(
-        ([number, { call }]) => prober.harness && call !== notes.decisions[number - 1]?.call,
-      );
-      if (given.first || unseen.length === 0) return ok({ value });
+      const { statements, rows } = await job.run(written);
+      const value = { statements, rest };
+      if (given.first || rows.length === 0) return ok({ value });
       given.first = value;
-      const rows = unseen.map(([number, one]) => `${number}: ${unconfirmedText(one)}`);
       return ok({ value, feedback: resultsFeedback(rows) });
     },
   };
 }
 
-/** A statement keeps the call, the alternatives and the quote of its note, unless it has its own. */
+/** A statement keeps the call, alternatives and quote of its note, unless it has its own. */
 async function runStatements(
   written: WrittenClaims,
-  { tree, demands, notes, prober }: ReaderMaterial,
-): Promise<ReaderAnswer["statements"]> {
+  notes: Notes["decisions"],
+  tree: Tree,
+  terms: { readonly prober: Prober; readonly demands: string },
+) {
+  const { prober } = terms;
   const locate = locateCalls(prober, written);
   const claims = written.claims.filter(({ kind }) => kind === "decision");
   const numbers = claims.map(({ point = "" }) => Number.parseInt(point, 10));
-  let last = Math.max(notes.decisions.length, ...numbers.filter(Boolean));
-  const statements = claims.map(async (claim, n) => {
+  let last = Math.max(notes.length, ...numbers.filter(Boolean));
+  const running = claims.map(async (claim, n) => {
     const number = numbers[n] || (last += 1);
-    const note = notes.decisions[number - 1];
+    const note = notes[number - 1];
     const others = claim.others[0] ? claim.others : (note?.others ?? []);
     if ((note && isFixed(note)) || others.length === 0) return [];
-    const { says, quote, call } = await runClaim(claim, locate(claim), tree, {
-      prober,
-      demands,
-    }).catch(ifNotRun({ says: claim.says, quote: "", call: null }));
+    const { says, quote, call } = await runClaim(claim, locate(claim), tree, terms).catch(
+      ifNotRun({ says: claim.says, quote: "", call: null }),
+    );
     const decision: Decision = {
       says,
       quote: quote || (note?.quote ?? ""),
@@ -237,7 +223,15 @@ async function runStatements(
     };
     return [[number, decision] as const];
   });
-  return (await allEnded(statements)).flat();
+  const all = (await allEnded(running)).flat();
+  return {
+    statements: all.filter(([, one]) => isShown(one, prober)),
+    rows: all.flatMap(([number, one]) =>
+      prober.harness && one.call !== notes[number - 1]?.call
+        ? `${number}: ${unconfirmedText(one)}`
+        : [],
+    ),
+  };
 }
 
 // The record.
