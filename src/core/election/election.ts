@@ -90,10 +90,6 @@ export interface Suite extends Patch {
   readonly redCases?: number;
   /** The new ones that the runner skipped; absent without any. */
   readonly skipped?: readonly string[];
-  /** Only their author has run them, so a solution with them is tried if an examiner takes it. */
-  readonly isPostponed?: true;
-  /** The existing test files that their author has named for that try. */
-  readonly affects?: readonly string[];
 }
 
 /** Code, whose edits never include tests, and the usable tests that its author wrote with it. */
@@ -176,8 +172,6 @@ export interface SpoiledAnswer {
   readonly isRefused?: true;
   /** Its last answer that was tried, or only its code if a red flag refused its tests. */
   readonly lastTry?: FailedTry;
-  /** Of the last examiner: a solution that has now passed its postponed try. */
-  readonly tried?: Solution;
   readonly handover?: Handover;
   /** Its author says that the unit cannot be built with the tests of the plan. */
   readonly objects?: true;

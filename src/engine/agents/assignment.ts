@@ -63,8 +63,6 @@ export interface AgentContext extends Workplace {
   readonly syntax: Syntax;
   /** The agent may call existing tests outdated that the brief does not. */
   readonly mayNameOutdated?: boolean;
-  /** Existing test files that the agent says its change can affect. */
-  readonly namedTests?: readonly string[];
   /** Characters that the whole conversation may hold. */
   readonly room: number;
   /** Makes something of a tree's sources, in time slices so that other work can go on. */

@@ -468,8 +468,7 @@ async function useTools(uses: readonly ToolUse[], talk: Conversation) {
     progress.results = results;
     if (others.length > 0) await saveProgress(talk);
     context.onStep?.("has its answer tested", true);
-    const hasAnotherTurn = progress.repliesLeft > 1 && progress.answersLeft > 1;
-    return { results, checked: await assignment.check({ ...answer, hasAnotherTurn }) };
+    return { results, checked: await assignment.check(answer) };
   }
   if (answer) results.push("The answer was not taken, because a step before it failed.");
   progress.used = [...progress.used, used];

@@ -57,7 +57,6 @@ import { askReader, readingTask } from "./reader.ts";
 import { withOutdatedTests } from "./solving/outdated-tests.ts";
 import { runOnVersion } from "./run-examples.ts";
 import { testsAssignment } from "./solving/tests.ts";
-import { tryPostponed } from "./examining/review-try.ts";
 import { examinerAssignment, voterAssignment } from "./examining/unit-examiner.ts";
 import { openTranscript, withUnread } from "./examining/unread-changes.ts";
 
@@ -133,7 +132,7 @@ export function openAgents(
         const { onReply, ...transcript } = openTranscript();
         const given = await converse(assignment, shown ?? context, terms, measured, onReply);
         const answer = own
-          ? await tryPostponed(withUnread(given, task, own, transcript), assignment, own)
+          ? withUnread(given, task, own, transcript)
           : given;
         return assignment.finish?.(answer) ?? answer;
       });

@@ -50,7 +50,7 @@ import {
   withoutLockfileTexts,
 } from "../../features/dependency-changes/engine.ts";
 import { standInsFor } from "../../features/dependency-changes/model.ts";
-import { applyStyle, formattersOf, type StyleResult } from "../../features/formatting/model.ts";
+import { applyStyle, type StyleResult } from "../../features/formatting/model.ts";
 import {
   nothingGenerated,
   regenerateEdits,
@@ -88,7 +88,7 @@ const unchangedProblem =
   "the edits leave every file as it is (to make one executable, write `@@ path mode 755`)";
 
 /** Spoils an answer that is sent back before its try, which `ANSWER as it is` still gets. */
-export const untriedFlag = "untried";
+const untriedFlag = "untried";
 
 /** An answer that failed its try. @param offer when the agent may let it stand as it is. */
 export function failTry(answer: Answer, problem: string, offer?: string): CheckedAnswer {
@@ -107,10 +107,7 @@ export function failTestRun(answer: Answer, problem: string, offer?: string): Ch
 type Writes = "code" | "tests" | "both";
 
 /** @param tests the other half of an answer that has both; `patch` is then its code. */
-type Attempt = (patch: Patch, tests?: Patch, isPostponed?: boolean) => Promise<CheckedAnswer>;
-
-/** Whether the try of this code and its tests is left for later, and with it the linters. */
-type Postpones = (code: Patch) => boolean;
+type Attempt = (patch: Patch, tests?: Patch) => Promise<CheckedAnswer>;
 
 interface FlaggingContext extends UnitContext {
   /** The change that the author repairs or revises. Its size is not the author's. */
@@ -201,7 +198,6 @@ export function openPatching(
   role: Writes,
   start: readonly Edit[],
   attempt: Attempt,
-  postpones: Postpones = () => false,
   knownFlags: readonly string[] = [],
 ): Required<Pick<AgentAssignment, "tree" | "check" | "draft" | "memory">> {
   const [{ tree, run }, needs] = [given, { paths: [] as readonly string[] }];
@@ -211,9 +207,9 @@ export function openPatching(
     refusalOf(context(), role, path)?.cause ??
     refuseChangedSpec(given, after ?? tree, path);
   const draft = openDraft(treeAfterEdits(tree, start), forbidden);
-  const attemptWith: Attempt = async (patch, tests, isPostponed) => {
+  const attemptWith: Attempt = async (patch, tests) => {
     const withheld = withheldBy(draft, context());
-    const checked = await attempt({ ...patch, ...(withheld && { withheld }) }, tests, isPostponed);
+    const checked = await attempt({ ...patch, ...(withheld && { withheld }) }, tests);
     const hasFailed = checked.answer.kind === "spoiled" && checked.answer.flag === "check";
     return hasFailed ? withLastTry(checked, patch, tests) : checked;
   };
@@ -251,7 +247,7 @@ export function openPatching(
         );
       }
       const edits = [...start, ...draft.solution(issueWithMaterial(run), plannedPaths(context()))];
-      const checked = await tryEdits(context(), role, edits, attemptWith, postpones);
+      const checked = await tryEdits(context(), role, edits, attemptWith);
       const isUntried = checked.answer.kind === "spoiled" && checked.answer.flag === untriedFlag;
       latest.tried = isUntried ? null : checked.answer;
       return stands ? checked : withFlagsTold(checked, knownFlags);
@@ -311,7 +307,6 @@ async function tryEdits(
   role: Writes,
   edits: readonly Edit[],
   attempt: Attempt,
-  postpones: Postpones,
 ): Promise<CheckedAnswer> {
   const isTest = (path: string): boolean => role === "both" && isTestPath(path, context.tree);
   const { main, tests } = splitEdits(context.tree, edits, isTest);
@@ -332,21 +327,20 @@ async function tryEdits(
   const written = withoutGenerated(tests, regeneratedIn(patch.generation));
   const own = { context: coding, role: mainRole, patch } as const;
   if (written.length === 0) {
-    const style = await findStyle(own, undefined, false);
+    const style = await findStyle(own);
     return tryStyled(await withStyle(own, style), (styled) => attempt(styled));
   }
   const testing = { ...context, beside: patch.edits, generated: regeneratedIn(patch.generation) };
   const suite = await patchOf(testing, "tests", written);
   if ("answer" in suite) return patch.edits.length > 0 ? withLastTry(suite, patch) : suite;
-  const isPostponed = postpones(patch);
-  const style = await findStyle(own, suite, isPostponed);
+  const style = await findStyle(own, suite);
   const ofTests = { context: testing, role: "tests", patch: suite } as const;
   const [styledCode, styledTests] = await allEnded([
     withStyle(own, style, (path) => !isTest(path)),
     withStyle(ofTests, style, isTest),
   ]);
   return tryStyled(styledCode, (code) =>
-    tryStyled(styledTests, (styled) => attempt(code, styled, isPostponed)),
+    tryStyled(styledTests, (styled) => attempt(code, styled)),
   );
 }
 
@@ -396,12 +390,10 @@ interface Half {
 /** One job formats and lints both halves, because a linter may read the whole project each time. */
 async function findStyle(
   { context, role, patch }: Half,
-  tests: Patch | undefined,
-  onlyFormats: boolean,
+  tests?: Patch,
 ): Promise<StyleResult> {
   const { sandbox, tree: base, run } = context;
-  const { style = [] } = run.baseTests.findings ?? {};
-  const tools = onlyFormats ? formattersOf(style) : style;
+  const { style: tools = [] } = run.baseTests.findings ?? {};
   if (!sandbox || tools.length === 0) return { edits: [], complaints: [] };
   const edits = [...(tests?.edits ?? []), ...patch.edits];
   const after = treeAfterEdits(base, edits);

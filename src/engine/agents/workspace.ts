@@ -16,7 +16,6 @@ import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { joinWithheld, withholdChanges } from "../../features/withheld-patches/model.ts";
 import { withFiles } from "../../languages/supervisor.ts";
 import { requireRan, type EndedOutcome, type RunSandbox } from "../verification/sandbox.ts";
-import { countFailures, outdatesTests, runsTests } from "./solving/postponed-try.ts";
 
 /** An agent's edits so far. The sandbox's folder adds only the files that Git ignores. */
 export interface AgentDraft {
@@ -46,9 +45,6 @@ export interface AgentDraft {
   withheld(isWanted: (path: Path) => boolean): string | null;
   /** Counts what its tools did to it, so that an answer can tell whether anything is new. */
   toolUses(): number;
-  /** How many tests the agent saw fail since its last edit; null if that is not known. */
-  failuresSeen(): number | null;
-  noteFailures(count: number | null): void;
 }
 
 const namedLikeProtected = selectPaths((path) => isProtectedPath(path));
@@ -62,7 +58,6 @@ interface DraftMemory {
   /** Refused changes that a saved conversation holds only as a diff. */
   readonly withheld?: string | null;
   toolUses: number;
-  failures: number | null;
 }
 
 function applyToDraft(
@@ -71,7 +66,6 @@ function applyToDraft(
   fresh: readonly Edit[],
   forbidden: Forbidden,
 ) {
-  if (outdatesTests(fresh)) memory.failures = null;
   // Starting over would throw away the work of tools, which no reply repeats.
   const redraft = memory.toolUses === 0 ? extendOrRestartEdits : extendEdits;
   const wanted = redraft(first, memory.edits, fresh, () => null);
@@ -91,7 +85,7 @@ function applyToDraft(
 }
 
 export function openDraft(first: Tree, forbidden: Forbidden = () => null): AgentDraft {
-  const memory: DraftMemory = { edits: [], refused: [], toolUses: 0, failures: null };
+  const memory: DraftMemory = { edits: [], refused: [], toolUses: 0 };
   const tree = () => treeAfterEdits(first, memory.edits);
   const apply: AgentDraft["apply"] = (fresh) => applyToDraft(first, memory, fresh, forbidden);
   return {
@@ -106,8 +100,6 @@ export function openDraft(first: Tree, forbidden: Forbidden = () => null): Agent
       return joinWithheld(memory.withheld, exactDiffOf(first, wanted));
     },
     toolUses: () => memory.toolUses,
-    failuresSeen: () => memory.failures,
-    noteFailures: (count) => void (memory.failures = count),
     solution(issue, planned) {
       const edits = withoutRewrites(first, memory.edits);
       return memory.toolUses === 0 ? edits : withoutScratch(edits, issue, planned);
@@ -122,7 +114,6 @@ export function openDraft(first: Tree, forbidden: Forbidden = () => null): Agent
       return dropped.flatMap((path) => forbidden(path) ?? []);
     },
     adopt(changes) {
-      if (outdatesTests(changes)) memory.failures = null;
       const after = withChanges(tree(), changes);
       const { allowed = [], refused = [] } = Object.groupBy(changes, ({ path }) =>
         forbidden(path, after) === null ? "allowed" : "refused",
@@ -253,8 +244,6 @@ export async function runCommand(
   if (output.length > charsMax) workspace.cut = output.split("\n");
   const text = [cutOutput(output, charsMax), ...notes].join("\n").trim();
   const hasFailed = outcome.kind === "limit" || outcome.code !== 0;
-  if (runsTests(command) && !beforeWord.test(command))
-    draft.noteFailures(hasFailed || undone[0] ? null : countFailures(output));
   return { text: text || "[No output.]", hasFailed };
 }
 

@@ -296,12 +296,6 @@ describe("an ordinary fault that a searcher leaves", () => {
   });
 });
 
-it("elects no patch whose tests are still postponed", () => {
-  const suite = tests("own", { isPostponed: true });
-  const { end } = play(voting([(patch) => examined({ ...patch, suite })]));
-  expect(end).toMatchObject({ kind: "blocked", cause: "no voter had the patch tested" });
-});
-
 describe("an excuse for a fault", () => {
   const excused = {
     findings: having("blocking", odd.objections),

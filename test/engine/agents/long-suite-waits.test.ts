@@ -184,13 +184,6 @@ it("runs the whole suite only in the verification, with an edited helper and wit
   expect(Math.max(project.seconds, examined.seconds)).toBeLessThan(60);
 });
 
-it("leaves a large patch to the next agent, even if its author has run no test", async () => {
-  const project = await repository();
-  const large = append(source, Array.from({ length: 50 }, (_, i) => `ROW_${i} = ${i}`).join("\n"));
-  const { answer } = await project.ask(solving, code + large + newTest);
-  expect([answer, project.jobs]).toMatchObject([{ suite: { isPostponed: true } }, []]);
-});
-
 const missed = { missed: true, evidence: ["tests/test_view90.py > test_view90 fails"] };
 
 it.each<[string, Circumstances, string]>([
@@ -269,41 +262,3 @@ it.each([false, true])(
   },
 );
 
-describe("an examiner whose claim cannot be confirmed", () => {
-  const claim = "ANSWER\ndecision: Pinned rows come first.\n";
-  const reply = claim + swap("return sorted(rows, key=int)", "return sorted(rows)", source);
-
-  it("hears that before any test runs, and its next answer is tried", async () => {
-    const project = await solved({
-      fails: (name, tree) => name === "test_keep" && has(tree, source, "key=int") === true,
-    });
-    const { told } = await project.ask(examining(project.answer), reply, "ANSWER as it is");
-    expect(told.slice(0, 2)).toEqual([
-      expect.stringMatching(/^(?![^]*test_keep)[^]*Pinned rows come first/u),
-      expect.stringContaining("test_keep"),
-    ]);
-  });
-
-  it.each([
-    ["hears it only once", {}, 1],
-    ["has its answer tried at once if it has no other reply", { limits: { repliesMax: 1 } }, 0],
-  ])("%s", async (_, circumstances, count) => {
-    const project = await solved(circumstances);
-    const { answer, told } = await project.ask(examining(project.answer), reply, "ANSWER as it is");
-    expect(answer).toMatchObject({ suite: { red: true }, examination: { isCorrected: true } });
-    expect(told).toHaveLength(count);
-  });
-});
-
-it("tells an examiner what the linter says before any test runs, and then tries it", async () => {
-  const project = await solved({
-    linted: "key=int",
-    fails: (name, tree) => name === "test_keep" && has(tree, source, "key=int") === true,
-  });
-  const reply = swap("return sorted(rows, key=int)", "return sorted(rows)", source);
-  const { told } = await project.ask(examining(project.answer), reply, "ANSWER as it is");
-  expect(told.slice(0, 2)).toEqual([
-    expect.stringMatching(/^(?![^]*test_keep)[^]*E1 bad/u),
-    expect.stringContaining("test_keep"),
-  ]);
-});

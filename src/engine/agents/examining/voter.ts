@@ -48,7 +48,7 @@ import {
 } from "./version-diffs.ts";
 
 /** @param past what earlier elections have found in the patch. */
-export function reviewOf(task: TaskOf<"vote">, past: readonly Finding[] = []): Review {
+function reviewOf(task: TaskOf<"vote">, past: readonly Finding[] = []): Review {
   const { findings = [], setup = "" } = task.history ?? {};
   return {
     purpose: "vote",
@@ -147,7 +147,6 @@ function asVoter(
       const head = rest.slice(0, editStart.exec(rest)?.index);
       const approves = approval.test(head);
       const hasEdits = head !== rest || (opened.draft?.edits().length ?? 0) > 0;
-      let isBare = false;
       const isFirstWord = !voting.hasAnswered && !hasEdits;
       const hasFindings = claims.some(({ kind }) => kind !== "task");
       if (isFirstWord && !hasFindings && !approves && reply.mode !== "as it is")
@@ -157,11 +156,10 @@ function asVoter(
         const { marks = [] } = handoverOf(opened.finish?.(vote) ?? vote) ?? {};
         const hasDoubts = marks.length + withStatus(numbered, "doubted").length > 0;
         // Its scenes may have taken the pull request's pictures.
-        isBare = !hasDoubts && !session.prober.hasScenes && !changesAccount(head, task.patch);
-        if (isBare && !task.patch.suite?.isPostponed) return { answer: vote };
+        const isBare = !hasDoubts && !session.prober.hasScenes && !changesAccount(head, task.patch);
+        if (isBare) return { answer: vote };
       }
       voting.hasAnswered = true;
-      if (isBare) return opened.check({ ...reply, body: "", mode: "as it is" });
       if (claims.some(({ kind }) => kind === "fault")) voting.written = { claims, setup };
       const body = reply.body.replace(/^\W{0,4}approved?\W*$\n?/imu, (line) =>
         approves ? "" : line,

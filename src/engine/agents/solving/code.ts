@@ -3,9 +3,7 @@
 import { testDuties } from "../../../features/specification/run.ts";
 import { isBundle } from "../../../core/comparison/readable-diff.ts";
 import { codeExcerpts, testExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
-import type { Answer, Patch, Solution, Suite, TaskOf } from "../../../core/election/election.ts";
-import { smallFixLinesMax } from "../../../core/election/revision.ts";
-import { assert } from "../../../core/kernel.ts";
+import type { Answer, Patch, TaskOf } from "../../../core/election/election.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
@@ -30,14 +28,12 @@ import { isOutdated } from "../../../core/verify/test-baseline.ts";
 import { plantedFault } from "../../../core/verify/test-report.ts";
 import { isLongSuite } from "../../../core/verify/time-limits.ts";
 import { newTypeErrors, typeCommand } from "../../../core/verify/type-check.ts";
-import { budgetOf } from "../../../core/run/state.ts";
 import { onlyProves } from "../../../core/run/unit/terms.ts";
 import { contractTries } from "../../../features/contracts/engine.ts";
 import { tryDocumentation } from "../../tree/conventions.ts";
 import { joinPatches, refuseFlaggedRefactoring } from "../../../features/layout/engine.ts";
 import { tryProofs } from "../../../features/proofs/engine.ts";
 import { reviewedEdits } from "../../requests/review-comments.ts";
-import { hasSpentShare } from "../../../features/setup-agent/engine/agent.ts";
 import { withSummary } from "../../editor/summary.ts";
 import { pathIn } from "../../../languages/manifests.ts";
 import { changesBetween } from "../../tree/merge.ts";
@@ -45,7 +41,7 @@ import { withoutPrepared } from "../../tree/trees.ts";
 import { findBlindTests, findBrokenInstall } from "../../verification/own-recipe.ts";
 import { checksFor, findBrokenCheck } from "../../verification/recipe-checks.ts";
 import { allEnded, requireRan, type RunSandbox } from "../../verification/sandbox.ts";
-import { hasSlowTries, testsNearIn, timedSuiteOf } from "../../verification/verify-winner.ts";
+import { testsNearIn, timedSuiteOf } from "../../verification/verify-winner.ts";
 import {
   codeCharsFor,
   evidenceSections,
@@ -73,15 +69,10 @@ import {
   tryTests,
   type TriedTests,
 } from "./test-runs-in-tries.ts";
-import { startSuite, staysRed, trySuite, untriedSuite } from "./tests.ts";
+import { startSuite, trySuite } from "./tests.ts";
 
-/** The checks of a review that need no test. */
-export interface ReviewChecks {
-  /** Starts the jobs that a patch needs if it passes its try, and that can run beside it. */
-  prepare(patch: Patch): Promise<void>;
-  /** @returns a refusal that the agent should hear before it waits for tests, or null. */
-  refuseEarly(patch: Solution): Promise<CheckedAnswer | null>;
-}
+/** Starts the jobs that a review needs if the patch passes its try, so that they run beside it. */
+export type PrepareReview = (patch: Patch) => Promise<void>;
 
 type LaterCheck = (
   checked: CheckedAnswer,
@@ -101,7 +92,7 @@ export async function codeAssignment(
     ...reviewedEdits(context, "code"),
     ...(withTests ? reviewedEdits(context, "tests") : []),
   ];
-  const tries = openTries(context, start, withTests || shown !== context, { next: "examiner" });
+  const tries = openTries(context, start, withTests || shown !== context);
   const assignment = {
     task,
     asked: await codeQuestion(task, shown, start),
@@ -117,26 +108,8 @@ export async function codeAssignment(
   return withSummary({ ...assignment, ...tools }, context);
 }
 
-/**
- * After a failed attempt, each author gets its own try. So it does when the money may not last for
- * the next agent, because only a tried solution is pushed as a draft.
- */
-function mayPostponeTry({ run, index, unit, sandbox, mayNameOutdated }: UnitContext): boolean {
-  const isOrdinary = sandbox !== null && mayNameOutdated === true && !unit.duty;
-  const spent = { microUsd: run.spend.spent, tokens: run.spend.tokens };
-  return isOrdinary && run.units[index]?.attempt === 1 && !hasSpentShare(spent, budgetOf(run));
-}
-
 interface TryTerms {
-  /**
-   * Who is sure to get a large patch next, and so can meet its tests and its type check if the
-   * author has run tests itself, or the suite is slow. Only an examiner also gets the linters:
-   * their complaints are frequent, and a voter's correction needs another voter.
-   */
-  readonly next?: "examiner" | "voter" | undefined;
-  readonly review?: ReviewChecks | undefined;
-  /** The tests that the agent continues, if they have been tried. */
-  readonly known?: Suite | undefined;
+  readonly prepare?: PrepareReview | undefined;
   /** The red flags of the patch that the agent continues. */
   readonly knownFlags?: readonly string[];
 }
@@ -146,7 +119,7 @@ export function openTries(
   given: UnitContext,
   start: readonly Edit[],
   withTests: boolean,
-  { next, review, known, knownFlags }: TryTerms = {},
+  { prepare, knownFlags }: TryTerms = {},
 ): ReturnType<typeof openPatching> & Pick<AgentAssignment, "finish"> {
   const { onlyTests, ...unit } = given.unit;
   if (onlyTests && !unit.mayFixCode)
@@ -156,66 +129,28 @@ export function openTries(
   const { check: tryContracts, finish, found } = contractTries(context);
   const refactors = unit.duty?.kind === "refactoring";
   const writes = withTests || refactors || onlyTests ? "both" : "code";
-  function postpones({ lines }: Patch): boolean {
-    // An author who has run no tests gets them from the try, unless that takes long.
-    const failures = patches.draft.failuresSeen() ?? (hasSlowTries(context.run) ? 0 : Infinity);
-    const isTested = failures <= (context.run.baseTests.findings?.counts.failed ?? 0);
-    // Small solutions that pass their tries and agree spare a vote, which costs more than a try.
-    return !onlyTests && mayPostponeTry(context) && isTested && lines > smallFixLinesMax;
-  }
-  const skipsLinters = (patch: Patch): boolean => next === "examiner" && postpones(patch);
-  async function attempt(own: Patch, added?: Patch, isUnlinted = false) {
+  async function attempt(own: Patch, added?: Patch) {
     if (onlyTests && added && !own.edits[0]) return tryOnToday(added, given);
     const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
-    const isPostponed = isUnlinted || (next === "voter" && postpones(patch));
-    const ownTests = isPostponed ? undefined : tests;
-    const isRed = tests !== undefined && staysRed(known, tests, context.tree);
     // Once a check has spoiled the answer, the later ones return it as it is.
     const checks: readonly LaterCheck[] = [
       tryContracts,
       tryProofs,
       refuseFlaggedRefactoring,
       (checked) => tryDocumentation(checked, context, start),
-      (checked) => trySuite(checked, ownTests, context, isRed ? known?.cases : null),
+      (checked) => trySuite(checked, tests, context),
     ];
-    const untried = {
-      kind: "code",
-      ...patch,
-      ...(tests && { suite: untriedSuite(tests) }),
-    } as const;
-    // The tests of a short suite end so soon that the agent can hear of all faults in one turn.
-    const isSlow = !isPostponed && hasSlowTries(context.run);
-    const refused = isSlow && (await review?.refuseEarly(untried));
-    if (refused) return refused;
     // A refusal does not wait for these. If one fails, it does so again where it is read.
-    review?.prepare(patch).catch(() => {});
-    const postponed = { isPostponed: true, affects: [...(context.namedTests ?? [])] } as const;
-    let [checked]: [CheckedAnswer, unknown?] =
-      isPostponed && tests
-        ? [{ answer: { kind: "code", ...patch, suite: { ...untriedSuite(tests), ...postponed } } }]
-        : await allEnded([
-            tryCode(patch, context, tests),
-            startSuite(patch, tests, context, isRed),
-          ]);
+    prepare?.(patch).catch(() => {});
+    let [checked] = await allEnded([
+      tryCode(patch, context, tests),
+      startSuite(patch, tests, context),
+    ]);
     for (const check of checks) checked = await check(checked, context);
     return checked;
   }
-  const patches = openPatching(context, writes, start, attempt, skipsLinters, knownFlags);
+  const patches = openPatching(context, writes, start, attempt, knownFlags);
   return { ...patches, memory: { ...patches.memory, found }, finish };
-}
-
-/** What the try of an examiner's patch has left out. The edits stay exactly as they are. */
-export async function finishTry(
-  { suite, ...code }: Solution,
-  context: UnitContext,
-): Promise<CheckedAnswer> {
-  assert(suite !== undefined, "a try is postponed only with tests");
-  const { isPostponed: _isPostponed, affects: _affects, ...tests } = suite;
-  const [checked] = await allEnded([
-    tryCode(code, context, tests),
-    startSuite(code, tests, context),
-  ]);
-  return trySuite(checked, tests, context);
 }
 
 /**
@@ -513,10 +448,10 @@ function missedTestFiles({ run, index, tree }: SandboxedContext): readonly strin
 }
 
 /** A name may start at the project's folder, and may go on with a case, as in `a.py::test_b`. */
-function namedTestFiles({ run, unit, tree, namedTests = [] }: SandboxedContext): readonly string[] {
+function namedTestFiles({ run, unit, tree }: SandboxedContext): readonly string[] {
   const folder = run.started.project?.path ?? "";
   const names = new Set(
-    [...unit.tests, ...namedTests].map((name) => name.replace(/^\.\/|(?:[#:]| > ).*$/gu, "")),
+    unit.tests.map((name) => name.replace(/^\.\/|(?:[#:]| > ).*$/gu, "")),
   );
   return suiteFilesIn(tree, folder).filter(
     (path) => names.has(path) || names.has(pathIn(folder, path)),

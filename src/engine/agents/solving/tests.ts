@@ -5,7 +5,6 @@ import { codePathsOf, type Unit } from "../../../core/brief/brief.ts";
 import { signaturesText, testExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
 import type { Patch, Suite, SuiteRun, TaskOf } from "../../../core/election/election.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
-import { compareLines, linesOf } from "../../../core/patch/diff.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import { askTests } from "../../../core/prompts/code.ts";
 import type { Section } from "../../../core/prompts/question.ts";
@@ -20,7 +19,6 @@ import { isOutdated } from "../../../core/verify/test-baseline.ts";
 import { importSection } from "../../../features/new-project/prompts.ts";
 import { reviewedEdits } from "../../requests/review-comments.ts";
 import { missingCitationText, testDuties } from "../../../features/specification/run.ts";
-import { changesBetween } from "../../tree/merge.ts";
 import { allEnded } from "../../verification/sandbox.ts";
 import {
   codeCharsFor,
@@ -103,48 +101,34 @@ export async function testSections(
   ];
 }
 
-export const untriedSuite = (patch: Patch): Suite => ({
+const untriedSuite = (patch: Patch): Suite => ({
   kind: "tests",
   ...patch,
   red: false,
   cases: [],
 });
 
-/** Tests that failed on today's code still do if an agent has only added lines to them. */
-export function staysRed(known: Suite | undefined, tests: Patch, tree: Tree): boolean {
-  if (!known?.red) return false;
-  const [before, after] = [treeAfterEdits(tree, known.edits), treeAfterEdits(tree, tests.edits)];
-  return changesBetween(before, after).every(({ path, entry }) => {
-    const [old = "", now] = [before.get(path)?.content, entry?.content];
-    if (typeof old !== "string" || typeof now !== "string") return false;
-    return compareLines(linesOf(old), linesOf(now)).every(({ sign }) => sign !== "-");
-  });
-}
-
 /** The first jobs of `trySuite`, so that they run beside the try of the code. */
 export async function startSuite(
   code: Patch,
   tests: Patch | undefined,
   context: UnitContext,
-  isRed = false,
 ) {
   const { sandbox, unit } = context;
   if (!tests || !sandbox) return;
   const runWith = (edits: readonly Edit[]) =>
     runFirstJob({ ...context, sandbox }, unit, edits, tests.edits);
-  await allEnded([runWith(code.edits), isRed ? null : runWith([])]);
+  await allEnded([runWith(code.edits), runWith([])]);
 }
 
 /**
  * Continues the try of code with its author's tests, which must pass on it and fail without it.
  * The code counts even if its tests cannot be used, and the examiner sees to a case that fails.
- * @param redCases cases among which one is known to fail today. If all still run, that is enough.
  */
 export async function trySuite(
   usual: CheckedAnswer,
   tests: Patch | undefined,
   context: UnitContext,
-  redCases: readonly string[] | null = null,
 ): Promise<CheckedAnswer> {
   const { answer: code, feedback } = usual;
   const { sandbox, run, unit } = context;
@@ -153,14 +137,13 @@ export async function trySuite(
   const running = { ...context, sandbox };
   const [own, tried] = await Promise.all([
     tryTests(running, unit, code.edits, tests.edits),
-    redCases ? null : tryNewTests(tests, running, true),
+    tryNewTests(tests, running, true),
   ]);
   // Ported tests need not show anything new, and may have other names on today's code.
-  const isKnown = own.gone !== undefined || redCases?.every((name) => own.fresh.includes(name));
-  const red = tried === null || (tried.answer.kind === "tests" && tried.answer.red);
-  const today: CheckedAnswer = isKnown
+  const red = tried.answer.kind === "tests" && tried.answer.red;
+  const today: CheckedAnswer = own.gone
     ? { answer: { ...untriedSuite(tests), red, cases: own.fresh } }
-    : (tried ?? (await tryNewTests(tests, running, true)));
+    : tried;
   const suite = today.answer.kind === "tests" ? withCasesOfData(today.answer, own) : null;
   const answer = suite ? { ...code, suite } : code;
   const refuse = (problem: string, offer?: string, fail = failTry) =>
