@@ -7,6 +7,7 @@ import type { Hub } from "./hub.ts";
 import { withBusyLine } from "./line.ts";
 import { withRequests } from "./requests.ts";
 import { withLargePatches } from "./series.ts";
+import { withNamedTests } from "./whole-suites.ts";
 
 export function crewOf(
   plain: Agents,
@@ -20,5 +21,6 @@ export function crewOf(
 ): Agents {
   const busy = withBusyLine(plain, world, sleep);
   const voting = withSearchingVoters(withRequests(withFlakyCi(busy, world.seed)), world);
-  return withDescriber(withLargePatches(voting, world, sleep), world, sleep);
+  const large = withLargePatches(voting, world, sleep);
+  return withDescriber(withNamedTests(large, world.seed), world, sleep);
 }

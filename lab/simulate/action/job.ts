@@ -21,7 +21,8 @@ import { hasLongSamples, isOfEditor, lateTurn, reportingPurchases } from "../pur
 import type { Random } from "../random.ts";
 import { simulatedRepository } from "../repository.ts";
 import { passesLeft } from "../requests.ts";
-import { notePassed, withFailingSteps } from "../series.ts";
+import { withFailingSteps } from "../series.ts";
+import { notePassedJob, watchWholeSuites } from "../whole-suites.ts";
 import type { Archive } from "./archive.ts";
 import { planted } from "./bugs.ts";
 import { people, wording, type Issues } from "./issues.ts";
@@ -199,9 +200,8 @@ function opener({ scene, machine, watch, chance, exposed, ...faulty }: Own): Job
   const think = (ms: number): Promise<void> => machine.sleep(5 * ms);
   const inner = simulatedModel(`${scene.seed}/${chance()}`, usualOdds, think, scene.count);
   const test = (ms: number): Promise<void> => machine.sleep(5 * ms).then(watch.works);
-  const sandbox = withFailingSteps(
-    simulatedSandbox(chance.fork("sandbox"), test, scene, (tree) => notePassed(scene, tree)),
-  );
+  const tests = simulatedSandbox(chance.fork("sandbox"), test, scene, notePassedJob(scene));
+  const sandbox = watchWholeSuites(withFailingSteps(tests), scene.flag);
   const agents = crewOf(agentsOf(scene), scene, (ms) => machine.sleep(ms));
   return ({ guarded, ...given }) => {
     watch.works();

@@ -113,8 +113,7 @@ export function decideAmong(
     // An examiner who failed a try has seen a fault. One who failed the form says nothing.
     if (first.hasFailedTry)
       return blockElection(`no agent could correct the best solution: ${first.cause}`, patch.diff);
-    if (rules.needsExaminer)
-      return blockElection(`no examination was usable: ${first.cause}`);
+    if (rules.needsExaminer) return blockElection(`no examination was usable: ${first.cause}`);
     return voteOn({ patch, corrector: null }, task, election, rules);
   }
   return areEnough && isSmallAndAgreed(first.patch, versions) && rules.approvalsMin === 0

@@ -60,6 +60,8 @@ export interface Patch {
   readonly lifted?: readonly string[];
   /** Existing tests that its author calls outdated, although the brief does not. */
   readonly outdated?: readonly string[];
+  /** The command that its author has named for the tests of this change. It runs in a sandbox. */
+  readonly testCommand?: string;
   /** What its author wrote in the fields that other features ask for, by their names. */
   readonly stated?: Readonly<Record<string, string>>;
   /** What it breaks for users, with the files whose declarations show it, if titles mark that. */

@@ -36,9 +36,10 @@ export function solutionOf({ won }: Revision): Solution {
   if (!won) return empty;
   const { key, code: edits, tests, cases, diff, lines } = won;
   const { summary, limitations, lifted, stated, outdated, notes, withheld, generation } = won;
-  const suite = { ...empty, kind: "tests", edits: tests, red: !won.read, cases } as const;
+  const named = { ...empty, ...definedFields({ testCommand: won.testCommand }) };
+  const suite = { ...named, kind: "tests", edits: tests, red: !won.read, cases } as const;
   return {
-    ...empty,
+    ...named,
     key,
     edits,
     diff,

@@ -33,7 +33,6 @@ import { preparedFiles } from "../../features/new-packages/run.ts";
 import { readPullPage } from "../../features/pull-page/engine.ts";
 import type { CallModel } from "../agents/agents.ts";
 import { drawFor } from "../agents/draws.ts";
-import { movesCode } from "../agents/solving/test-runs-in-tries.ts";
 import { LeftOut, openPaidCalls } from "../budget/paid-calls.ts";
 import { marksBreakingChanges } from "../editor/breaking-change.ts";
 import { openKeyedLock, type KeyedLock } from "../limits/queues.ts";
@@ -248,6 +247,8 @@ function inBackground(
     ...sandbox,
     tests: (tree, time, scope, ...rest) =>
       inTurn(() => sandbox.tests(tree, time, scope, ...rest), scope && isAlone(scope)),
+    chosenTests: (command, tree, time, scope) =>
+      inTurn(() => sandbox.chosenTests(command, tree, time, scope), isAlone(scope)),
     step: (...job) => inTurn(() => sandbox.step(...job)),
   };
 }
@@ -269,9 +270,8 @@ async function runVerificationJobs(
       isProtectedPath(path),
     ),
     elected: { paths, names: patch.newCases ?? patch.suite?.cases ?? [] },
-    authored: movesCode(run.plan.units[unit], patch.edits)
-      ? []
-      : patch.suite?.edits.map(({ path }) => path),
+    testCommand: (patch.suite ?? patch).testCommand,
+    plannedTests: run.plan.units[unit]?.tests,
     outdated: [run.plan.units[unit], patch.suite ?? patch].flatMap((one) => one?.outdated ?? []),
     runs: run.started.config.limits.testRuns,
     script: await sandbox.scriptOf(tree),

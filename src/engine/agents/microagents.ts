@@ -54,6 +54,7 @@ import { withoutBrief } from "./solving/code-question.ts";
 import { codeAssignment, earlySolutionAssignment } from "./solving/code.ts";
 import { inShrinkingRoom } from "./conversation.ts";
 import { askReader, readingTask } from "./reader.ts";
+import { withTestCommandRule } from "./solving/named-tests.ts";
 import { withOutdatedTests } from "./solving/outdated-tests.ts";
 import { runOnVersion } from "./run-examples.ts";
 import { testsAssignment } from "./solving/tests.ts";
@@ -124,7 +125,7 @@ export function openAgents(
         const refused = own && task.role === "code" ? await refuseMistypedContracts(own) : null;
         if (refused) return refused;
         const shown = (await isWithoutBrief(action, place)) ? await withoutBrief(context) : null;
-        const usual = await assignmentFor(task, context, own, shown);
+        const usual = withTestCommandRule(await assignmentFor(task, context, own, shown), context);
         const assignment = withNamedGenerators(
           withEnvironmentComplaint(own ? withUnitFeatures(usual, own) : usual, context),
           context,

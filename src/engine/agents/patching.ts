@@ -5,7 +5,7 @@ import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/settings.ts";
 import { lintWarning, type Answer, type Patch } from "../../core/election/election.ts";
 import { withheldFlag } from "../../core/election/solutions.ts";
-import { digest, without } from "../../core/kernel.ts";
+import { definedFields, digest, without } from "../../core/kernel.ts";
 import {
   applyEdits,
   movesIn,
@@ -79,6 +79,7 @@ import {
 } from "./assignment.ts";
 import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
 import { diffCharsMax } from "./examining/version-diffs.ts";
+import { readTestCommand } from "./solving/named-tests.ts";
 import { readNames } from "./solving/outdated-tests.ts";
 import { openDraft, unappliedText, type AgentDraft } from "./workspace.ts";
 
@@ -187,20 +188,34 @@ function refuseChangedSpec({ run, unit, tree }: UnitContext, after: Tree, path: 
   return isKept ? null : `${path} is the specification, so only add to its end.`;
 }
 
+/** What an agent takes over from the patch that it continues. */
+export interface EarlierWork {
+  /** The red flags that an earlier agent has been told, and has kept. */
+  readonly knownFlags?: readonly string[];
+  /** It holds until the agent names another. */
+  readonly testCommand?: string | undefined;
+}
+
+export interface Patching extends Required<
+  Pick<AgentAssignment, "tree" | "check" | "draft" | "memory">
+> {
+  /** The command of the latest answer that has named one. */
+  testCommand(): string | undefined;
+}
+
 /**
  * The parts of an assignment whose answer is edits.
  * @param start edits that are applied before the agent's own.
  * @param attempt tries a patch that applies and carries no spoiling red flag.
- * @param knownFlags the red flags that an earlier agent has been told, and has kept.
  */
 export function openPatching(
   given: UnitContext,
   role: Writes,
   start: readonly Edit[],
   attempt: Attempt,
-  knownFlags: readonly string[] = [],
-): Required<Pick<AgentAssignment, "tree" | "check" | "draft" | "memory">> {
-  const [{ tree, run }, needs] = [given, { paths: [] as readonly string[] }];
+  { knownFlags = [], testCommand }: EarlierWork = {},
+): Patching {
+  const [{ tree, run }, needs] = [given, { paths: [] as readonly string[], testCommand }];
   const context = () => ({ ...given, start, needed: needs.paths });
   const forbidden = (path: Path, after?: Tree) =>
     refuseLockfileEdit(given, after, path) ??
@@ -209,7 +224,9 @@ export function openPatching(
   const draft = openDraft(treeAfterEdits(tree, start), forbidden);
   const attemptWith: Attempt = async (patch, tests) => {
     const withheld = withheldBy(draft, context());
-    const checked = await attempt({ ...patch, ...(withheld && { withheld }) }, tests);
+    const named = definedFields({ testCommand: needs.testCommand });
+    const code = { ...patch, ...named, ...(withheld && { withheld }) };
+    const checked = await attempt(code, tests && { ...tests, ...named });
     const hasFailed = checked.answer.kind === "spoiled" && checked.answer.flag === "check";
     return hasFailed ? withLastTry(checked, patch, tests) : checked;
   };
@@ -218,10 +235,12 @@ export function openPatching(
     draft,
     memory: { draft: draft.memory, latest, needs },
     tree: () => draft.tree(),
+    testCommand: () => needs.testCommand,
     async check({ body: whole, mode }) {
-      const { paths, body } = readNeededFiles(whole, needs.paths);
-      needs.paths = [...needs.paths, ...paths];
-      const hasNewWork = draft.toolUses() > latest.toolUses;
+      const { command = needs.testCommand, rest } = readTestCommand(whole);
+      const { paths, body } = readNeededFiles(rest, needs.paths);
+      const hasNewWork = draft.toolUses() > latest.toolUses || command !== needs.testCommand;
+      Object.assign(needs, { paths: [...needs.paths, ...paths], testCommand: command });
       const hasEdits = draft.edits().length + start.length > 0;
       const stands = mode === "as it is" && (hasEdits || mayChangeNothing(given));
       if (stands && latest.tried !== null && !hasNewWork) return { answer: latest.tried };
@@ -339,9 +358,7 @@ async function tryEdits(
     withStyle(own, style, (path) => !isTest(path)),
     withStyle(ofTests, style, isTest),
   ]);
-  return tryStyled(styledCode, (code) =>
-    tryStyled(styledTests, (styled) => attempt(code, styled)),
-  );
+  return tryStyled(styledCode, (code) => tryStyled(styledTests, (styled) => attempt(code, styled)));
 }
 
 /** Each half must apply alone, so a move between code and tests is a deletion and a new file. */
@@ -388,10 +405,7 @@ interface Half {
 }
 
 /** One job formats and lints both halves, because a linter may read the whole project each time. */
-async function findStyle(
-  { context, role, patch }: Half,
-  tests?: Patch,
-): Promise<StyleResult> {
+async function findStyle({ context, role, patch }: Half, tests?: Patch): Promise<StyleResult> {
   const { sandbox, tree: base, run } = context;
   const { style: tools = [] } = run.baseTests.findings ?? {};
   if (!sandbox || tools.length === 0) return { edits: [], complaints: [] };

@@ -121,11 +121,12 @@ async function openStepTests(
   late: AbortSignal,
   context: ActionContext,
 ): Promise<TestStep> {
-  const { run, agents, signal, sandboxUntil, ports, now } = context;
+  const { run, signal, sandboxUntil, ports, now } = context;
   const bench = {
     run,
     tree: await baseOf(unit, onto, context),
-    affected: agents.affected?.bind(agents),
+    tests: run.plan.units[unit]?.tests ?? [],
+    testCommand: winnerOf(run.units[unit])?.testCommand,
     outdated: [run.plan.units[unit], winnerOf(run.units[unit])].flatMap(
       (one) => one?.outdated ?? [],
     ),

@@ -7,6 +7,7 @@ import { testTermsOf } from "../../core/run/base-tests.ts";
 import type { JobKind } from "../../core/run/jobs.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
+import { withJunitFiles } from "../../core/test-output/junit.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { samplePart, withoutSetAside } from "../../core/verify/affected-tests.ts";
 import type {
@@ -16,6 +17,7 @@ import type {
   SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
 import {
+  chosenTestsLimitMs,
   commandLimitMs,
   slowerMax,
   slowMachineFactor,
@@ -32,6 +34,7 @@ import type { Trees } from "../tree/trees.ts";
 import { openJobOutcomes, processKey } from "./job-outcomes.ts";
 import { withoutMachineFaults } from "./machine-faults.ts";
 import {
+  asPart,
   baseProject,
   isAlone,
   isPart,
@@ -221,18 +224,24 @@ export function openRunSandboxes(
         const project = await projectOf?.(run, tree);
         return project ? prepare(project) : nothingPrepared;
       },
-      async tests(tree, time, scope = "change", base, stop) {
+      async tests(tree, time, scope = "change", base) {
         if (command === null) throw noSandboxError();
-        const jobOn = async (one: Tree) => ({
-          ...(await testJob(command, one, scope)),
-          ...(stop && { signal: signal ? AbortSignal.any([signal, stop]) : stop }),
-        });
+        const jobOn = (one: Tree) => testJob(command, one, scope);
         const [job, byExitCode] = [await jobOn(tree), test?.byExitCode ?? false];
         const suite = base && { job, base: await jobOn(base), byExitCode, limitMs: testMs };
         const use = of(scope);
         const outcome = await (suite ? runFairly(suite, time, use) : runOnce(job, time, use));
         if (suite && scope === "change" && time === 1) await outcomes.passOn(job, suite.base);
         return byExitCode ? { ...outcome, byExitCode } : outcome;
+      },
+      async chosenTests(named, tree, time, scope) {
+        if (command === null) throw noSandboxError();
+        const job = {
+          ...(await testJob(command, tree, asPart(scope))),
+          ...(named !== null && { command: withJunitFiles(named) }),
+          limitMs: chosenTestsLimitMs(limits, test, run.baseTests.findings?.buildMs),
+        };
+        return runOnce(job, time, of("part"));
       },
       async knownTests(base) {
         const outcome =

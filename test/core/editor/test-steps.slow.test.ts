@@ -30,11 +30,12 @@ describe.skipIf(!isolates).each([
       run,
       tree,
       sandbox: sandboxOf(run, () => {}),
-      affected: undefined,
+      tests: [],
+      testCommand: undefined,
       outdated: [],
     };
     const changes = changesBetween(tree, after);
-    return explainFailedStep({ changes, added: changes.map(({ path }) => path), of: 1 }, bench);
+    return explainFailedStep({ changes, added: changes.map(({ path }) => path) }, bench);
   }
 
   it("passes only if the import follows the file", async () => {

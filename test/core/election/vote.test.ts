@@ -15,7 +15,6 @@ import {
   having,
   objects,
   spoiled,
-  tests,
 } from "../run/answers.ts";
 import { play, rules, rulesUnder, winner, type World } from "./world.ts";
 

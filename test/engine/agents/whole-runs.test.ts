@@ -1,11 +1,13 @@
-// Which tests run between the whole suite on the base and that on the winner, and what decides
-// when a run of only some of them would refuse an answer.
+// Which tests run between the whole suite on the base and that on the winner: those that an
+// agent names, or else its own files.
 import { describe, expect, it } from "vitest";
+import type { Answer } from "../../../src/core/election/election.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
 import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import { plantedFault } from "../../../src/core/verify/test-report.ts";
 import { endJobsOfPatch, testBesideVote } from "../../../src/engine/actions/election.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
@@ -18,6 +20,7 @@ import {
   ask,
   coding,
   examining,
+  fenced,
   imports,
   probing,
   right,
@@ -40,33 +43,46 @@ interface Circumstances extends SandboxJob {
 }
 
 /** Null leaves the test out of the report, and "crash" ends the run without one. */
-type Result = boolean | null | "crash";
+type Result = boolean | null | "crash" | "hang";
 
-/** A suite of 20 seconds, with a slow file that imports nothing and others that import all. */
+/** A suite of 30 seconds, with a slow file that imports nothing and others that import all. */
 function repository(
   resultOf: (title: string, run: Circumstances) => Result = () => true,
-  baseMs = 20_000,
+  baseMs = 30_000,
   more: Readonly<Record<string, string>> = {},
 ) {
   const jobs: Circumstances[] = [];
   async function runTests(job: SandboxJob) {
     const isFixed = textAt(job.tree, pathAt(source))?.includes("Math.sign") === true;
-    const run = { ...job, isFixed, isWhole: job.tree.has(pathAt(slow)) };
+    const named = job.command.match(/test\/\S+\.mjs/gu) ?? [];
+    const files = [...job.tree].filter(([path]) =>
+      named[0] ? named.includes(path) : path.endsWith(".test.mjs"),
+    );
+    const run = { ...job, isFixed, isWhole: files.some(([path]) => path === slow) };
     if (job.command.startsWith("node --test")) jobs.push(run);
-    const results = [...job.tree.values()]
-      .flatMap(({ content }) => [...String(content).matchAll(/^test\("(.+?)"/gmu)])
+    const isBroken = files.some(([, { content }]) => content === plantedFault);
+    if (isBroken || files.length < named.length)
+      return { kind: "finished", code: 1, output: "It does not load.", ms: 1 } as const;
+    const results = files
+      .flatMap(([, { content }]) => [...String(content).matchAll(/^test\("(.+?)"/gmu)])
       .map(([, title = ""]) => {
         const fails = title === "quorum control" || (title === away && !isFixed);
         return [title, fails ? false : resultOf(title, run)] as const;
       })
       .filter(([, result]) => result !== null);
-    const lines = results.map(([title, ok], i) => `${ok ? "" : "not "}ok ${i + 1} - ${title}`);
+    const group = job.command.includes("--grouped") ? "all " : "";
+    const lines = results.map(
+      ([title, ok], i) => `${ok ? "" : "not "}ok ${i + 1} - ${group}${title}`,
+    );
+    if (results.some(([, result]) => result === "hang"))
+      return { kind: "limit", which: "wall", output: "", ms: 1 } as const;
     const crashes = results.some(([, result]) => result === "crash");
     const output = crashes
       ? "ok 1 - a\nboom"
       : [...lines, `1..${lines.length}`, "# duration_ms 1"].join("\n");
     const code = results.every(([, result]) => result === true) ? 0 : 1;
-    return { kind: "finished", code, output, ms: 1 } as const;
+    const isQuiet = job.command.includes("--quiet");
+    return { kind: "finished", code, output: isQuiet ? "Done." : output, ms: 1 } as const;
   }
   const others = Array.from({ length: 9 }, (_, i) => [
     `test/other${i}.test.mjs`,
@@ -81,57 +97,167 @@ function repository(
   const sandboxOf = openRunSandboxes({ run: runTests });
   const sandboxUntil = (signal?: AbortSignal) => sandboxOf(run, () => {}, signal);
   const wholeRuns = () => jobs.filter(({ isWhole }) => isWhole).length;
-  return { place: { ...plain, run, sandbox: sandboxUntil() }, jobs, wholeRuns, sandboxUntil };
+  const place = { ...plain, run, sandbox: sandboxUntil() };
+  function verify(winner: Answer) {
+    assert(winner.kind === "code" && winner.suite !== undefined, "the winner has tests");
+    const { edits, cases: names, testCommand } = winner.suite;
+    const tree = treeAfterEdits(place.tree, [...winner.edits, ...edits]);
+    const elected = { paths: edits.map(({ path }) => path), names };
+    const candidate = { base: place.tree, tree, elected, testCommand, outdated: [], runs: 3 };
+    return judgeWithinLimit(run, candidate, place.sandbox);
+  }
+  return { place, jobs, wholeRuns, sandboxUntil, verify };
 }
 
-it("runs the whole suite twice for two solutions, their examination and the winner", async () => {
-  const { place, jobs, wholeRuns } = repository();
+const naming = (command: string) => `ANSWER\nsummary: It rounds.\nrun tests: ${command}\n`;
+const own = `node --test ${suite}`;
+const newFile = (path: string) => `@@ ${path} new\n${fenced(imports + testCase(away, -2.5, -3))}`;
+
+it.each([
+  ["no command", "ANSWER\n"],
+  ["a command", naming(own)],
+  ["a command that prints no names", naming(`${own} --quiet`)],
+  ["a command that prints other names", naming(`${own} --grouped`)],
+  ["the whole suite", naming("node --test")],
+])("runs the whole suite only on the base and the winner if agents name %s", async (_, head) => {
+  const { place, wholeRuns, verify } = repository();
   const other = swap(`${right} + 0`) + append(testCase(away, -3.5, -4));
-  const asked = await Promise.all([solution, other].map((reply) => ask(place, solving, reply)));
+  const asked = await Promise.all([solution, other].map((one) => ask(place, solving, head + one)));
   expect(asked.flatMap(({ told }) => told)).toEqual([]);
   const [first, second] = asked.map(({ answer }) => answer);
   assert(first?.kind === "code" && second?.kind === "code", "both answers count");
-  assert(first.suite !== undefined && second.suite !== undefined, "both have tests");
-  const { answer: examined } = await ask(place, examining(first, second), "ANSWER as it is");
-  expect(examined).toMatchObject({ examination: { taken: first.key } });
-  expect(wholeRuns()).toBe(1);
-
-  const [base, tree] = [
-    place.tree,
-    treeAfterEdits(place.tree, [...first.edits, ...first.suite.edits]),
-  ];
-  const elected = { paths: [pathAt(suite)], names: [away] };
-  const candidate = { base, tree, elected, outdated: [], runs: 3 };
-  const affected = await agents.affected?.(base, tree);
-  const judged = await judgeWithinLimit(place.run, candidate, place.sandbox, affected);
-  expect([judged.verdict, wholeRuns()]).toEqual(["passed", 2]);
-  const filesRun = jobs.filter(({ isWhole }) => !isWhole).map(({ tree }) => tree.size - 2);
-  expect(Math.max(...filesRun)).toBeLessThanOrEqual(4);
+  const correction = swap(`${right} + 0.0`, right);
+  const { answer } = await ask(place, examining(first, second), correction, "ANSWER as it is");
+  expect(answer).toMatchObject({ suite: { red: true }, examination: { isCorrected: true } });
+  expect(wholeRuns()).toBe(0);
+  expect(await verify(answer)).toMatchObject({
+    verdict: "passed",
+    own: { names: [away], runs: 3 },
+  });
+  expect(wholeRuns()).toBe(2);
 });
 
-it.each<[string, (title: string, run: Circumstances) => Result]>([
-  ["does not build", (_, { isFixed, isWhole }) => (isFixed && !isWhole ? "crash" : true)],
-  ["has no report on the base", (_, { isWhole }) => isWhole || "crash"],
-  ["loses a test", (title, run) => run.isWhole || !run.isFixed || title === away || null],
-  ["needs the other files", (_, { isWhole }) => isWhole],
-])("lets the whole suite decide where a part %s", async (_, resultOf) => {
-  expect(await ask(repository(resultOf).place, solving, solution)).toMatchObject({
-    answer: { kind: "code", suite: { red: true } },
-    told: [],
+describe("the command that an agent names", () => {
+  const breaksOther: Parameters<typeof repository>[0] = (title, { isFixed }) =>
+    title !== "other 3" || !isFixed;
+
+  it("is asked for, stays out of the summary, and has a short limit", async () => {
+    const { place, jobs } = repository(() => true, 500_000);
+    const { answer, seen } = await ask(place, solving, naming(`\`${own}\``) + solution);
+    expect(seen[0]).toContain("run tests: COMMAND");
+    expect(answer).toMatchObject({ summary: "It rounds.", suite: { testCommand: own } });
+    expect(new Set(jobs.map((job) => `${job.command} ${job.limitMs}`))).toEqual(
+      new Set([`${own} 120000`]),
+    );
+  });
+
+  it("shows an old test that the code breaks", async () => {
+    const { place } = repository(breaksOther);
+    const reply = naming(`${own} test/other3.test.mjs`) + solution;
+    const { answer, told } = await ask(place, solving, reply, "ANSWER as it is");
+    expect([answer.kind, told[0]]).toEqual(["spoiled", expect.stringContaining("other 3")]);
+  });
+
+  it("leaves any other old test to the verification", async () => {
+    const { place, verify } = repository(breaksOther);
+    const { answer } = await ask(place, solving, naming(own) + solution);
+    expect(await verify(answer)).toMatchObject({
+      verdict: "failed",
+      because: expect.stringContaining("other 3"),
+      missed: true,
+    });
+  });
+
+  it("is replaced by a reviewer's, even without an edit", async () => {
+    const { place } = repository(breaksOther);
+    const { answer } = await ask(place, solving, naming(own) + solution);
+    assert(answer.kind === "code", "the answer counts");
+    const reply = naming(`${own} test/other3.test.mjs`);
+    const { told, seen } = await ask(place, examining(answer), reply, "ANSWER as it is");
+    expect(seen[0]).toContain(`run tests: ${own}`);
+    expect(told[0]).toContain("other 3");
+  });
+
+  it("cannot leave out an old test that its author has rewritten", async () => {
+    const { place } = repository(breaksOther);
+    const rewritten = swap("round(3.1)", "round(3)", "test/other3.test.mjs");
+    const { told } = await ask(
+      place,
+      solving,
+      naming(own) + solution + rewritten,
+      "ANSWER as it is",
+    );
+    expect(told[0]).toContain("other 3");
+  });
+
+  it.each(["", " --quiet"])("may run a new file%s", async (option) => {
+    const { place, verify } = repository();
+    const path = "test/away.test.mjs";
+    const reply = naming(`node --test ${path}${option}`) + swap(right) + newFile(path);
+    const { answer, told } = await ask(place, solving, reply);
+    expect([answer, told]).toMatchObject([{ suite: { red: true } }, []]);
+    expect((await verify(answer)).verdict).toBe("passed");
+  });
+
+  it("does not pass a new file that the suite never runs", async () => {
+    const { place, verify } = repository();
+    const path = "test/away.mjs";
+    const reply = naming(`node --test ${path}`) + swap(right) + newFile(path);
+    const { because } = await verify((await ask(place, solving, reply)).answer);
+    expect(because).toContain("none of the new tests");
+  });
+
+  it("shows nothing by an exit code that does not depend on the edited tests", async () => {
+    const { place } = repository((title, { isFixed }) => title !== "other 3" || isFixed);
+    const reply = naming("node --test test/other3.test.mjs --quiet") + solution;
+    const { answer, told } = await ask(place, solving, reply, "ANSWER as it is");
+    expect(told[0]).toContain("even if your test files are broken");
+    expect(answer).toMatchObject({ suite: { red: false } });
+  });
+
+  it("can be narrowed after it has met the limit", async () => {
+    const { place } = repository((title) => title !== "other 3" || "hang");
+    const replies = [naming(`${own} test/other3.test.mjs`) + solution, naming(own)];
+    const { answer, told } = await ask(place, solving, ...replies);
+    expect(told).toEqual([expect.stringMatching(/did not end in time[^]*run tests:/u)]);
+    expect(answer).toMatchObject({ suite: { red: true, testCommand: own } });
+  });
+
+  it("counts against code that makes it hang", async () => {
+    const { place } = repository((_, { isFixed }) => !isFixed || "hang");
+    const { answer } = await ask(place, solving, naming(own) + solution, "ANSWER as it is");
+    expect(answer).toMatchObject({ kind: "spoiled", cause: "the tests did not end in time" });
   });
 });
 
-it("lets the whole suite decide where a part runs no new case", async () => {
-  const { place, wholeRuns } = repository(
-    (title, { isWhole }) => title !== "keeps" || isWhole || null,
-  );
-  const { told } = await ask(
-    place,
-    { role: "tests" },
-    append(testCase("keeps", 1, 1)),
-    "ANSWER as it is",
-  );
-  expect([told, wholeRuns()]).toEqual([[expect.stringContaining("All your cases pass")], 2]);
+it("asks for a command, and refuses nothing, where no file runs without the others", async () => {
+  const { place, wholeRuns, verify } = repository((_, { isWhole }) => isWhole || "crash");
+  const { answer, told } = await ask(place, solving, solution, "ANSWER as it is");
+  assert(answer.kind === "code", "the answer counts");
+  expect(told).toEqual([expect.stringContaining("run tests:")]);
+  const examined = await ask(place, examining(answer), "ANSWER as it is");
+  expect([examined.answer, wholeRuns()]).toMatchObject([{ suite: { red: false } }, 0]);
+  const judged = await verify(examined.answer);
+  expect([judged, wholeRuns()]).toMatchObject([{ verdict: "passed", own: { runs: 1 } }, 2]);
+});
+
+it.each([
+  [30_000, false, 0],
+  [900, true, 3],
+])("runs a suite of %i ms that cannot be divided in a try: %s", async (baseMs, red, count) => {
+  const { place, jobs } = repository(() => true, baseMs);
+  const tree = new Map([...place.tree].filter(([path]) => [source, suite].includes(path)));
+  const { answer } = await ask({ ...place, tree }, solving, solution, "ANSWER as it is");
+  expect(answer).toMatchObject({ kind: "code", suite: { red } });
+  expect(jobs.filter(({ tree: one }) => one !== tree)).toHaveLength(count);
+});
+
+it("tries a solution whose tests have never run when the examiner takes it", async () => {
+  const { place } = repository();
+  const { answer } = await ask({ ...place, sandbox: null }, solving, solution);
+  assert(answer.kind === "code" && answer.suite?.red === false, "the answer is untried");
+  const { answer: taken } = await ask(place, examining(answer), "ANSWER as it is");
+  expect(taken).toMatchObject({ suite: { red: true, cases: [away] } });
 });
 
 it("does not hold a test against an author that fails only beside other jobs", async () => {
@@ -143,27 +269,11 @@ it("does not hold a test against an author that fails only beside other jobs", a
   expect(jobs.filter(({ isExclusive, isWhole }) => isExclusive && isWhole)).toEqual([]);
 });
 
-it("runs no whole suite for a test that fails beside other jobs on the base", async () => {
-  const { place, wholeRuns } = repository(
-    (title, { isWhole, isExclusive }) => title !== "rounds halves up" || isWhole || !!isExclusive,
-  );
-  expect([(await ask(place, solving, solution)).told, wholeRuns()]).toEqual([[], 1]);
-});
-
-it("repeats a test in its own file only, after the whole suite had to decide a try", async () => {
-  const { place, jobs } = repository((title, { isFixed, isWhole }) => {
-    if (title === "other 3") return !isFixed || !isWhole;
-    return title === "rounds halves up" && isFixed && !isWhole ? "crash" : true;
-  });
-  expect((await ask(place, solving, solution)).told).toEqual([]);
-  expect(jobs.filter((one) => one.isWhole && one.isExclusive)).toEqual([]);
-});
-
 it("repeats alone a run that its runner gives up beside other jobs", async () => {
   const { place, wholeRuns } = repository(
     (_, { isFixed, isExclusive }) => !isFixed || isExclusive === true || "crash",
   );
-  expect([(await ask(place, solving, solution)).told, wholeRuns()]).toEqual([[], 1]);
+  expect([(await ask(place, solving, solution)).told, wholeRuns()]).toEqual([[], 0]);
 });
 
 it("says whose a failing test is, and names one that failed before as nobody's", async () => {
@@ -184,18 +294,21 @@ it("runs the tests anew for `ANSWER again`, but not the whole suite on the base"
   const { place, wholeRuns } = repository((title) => title !== away || (failuresLeft -= 1) < 0);
   const { answer, told } = await ask(place, solving, solution, "ANSWER again");
   expect(told).toEqual([expect.stringMatching(/Your new tests fail[^]*`ANSWER again`/u)]);
-  expect([answer.kind, failuresLeft, wholeRuns()]).toEqual(["code", -1, 1]);
+  expect([answer.kind, failuresLeft, wholeRuns()]).toEqual(["code", -1, 0]);
 });
 
 it("runs only a part of a quick suite for a change that imports cannot trace", async () => {
   const { place, wholeRuns } = repository(() => true, 900);
   const data = "@@ src/modes.json new\n```\n[]\n```\n";
   const { answer } = await ask(place, solving, solution + data, "ANSWER as it is");
-  expect([answer.kind, wholeRuns()]).toEqual(["code", 1]);
+  expect([answer.kind, wholeRuns()]).toEqual(["code", 0]);
 });
 
 describe("the tests beside a vote", () => {
   const approval = { kind: "vote", objections: [], rare: [] } as const;
+
+  /** The suite on both sides, one repeat of the new tests, and the control. */
+  const jobCount = 4;
 
   async function voting() {
     const { place, jobs, sandboxUntil } = repository();
@@ -205,7 +318,7 @@ describe("the tests beside a vote", () => {
     const context = { ...place, agents, sandboxUntil, signal: new AbortController().signal };
     const vote = (answer: Awaited<ReturnType<typeof testBesideVote>>) =>
       testBesideVote({ unit: 0, base: place.tree, patch }, context, async () => {
-        await until("both jobs have begun", () => jobs.length === 2);
+        await until("all jobs have begun", () => jobs.length === jobCount);
         return answer;
       });
     const tree = treeAfterEdits(place.tree, [...patch.edits, ...patch.suite.edits]);
@@ -219,19 +332,19 @@ describe("the tests beside a vote", () => {
     const candidate = { base: place.tree, tree, elected, outdated: [], runs: 3 };
     const affected = await agents.affected?.(place.tree, tree);
     const { verdict } = await judgeWithinLimit(place.run, candidate, place.sandbox, affected);
-    expect([verdict, jobs.length, jobs[0]?.signal?.aborted]).toEqual(["passed", 2, false]);
+    expect([verdict, jobs.length, jobs[1]?.signal?.aborted]).toEqual(["passed", jobCount, false]);
   });
 
   it("end before a later voter's correction is tried", async () => {
     const { place, jobs, vote, patch, context } = await voting();
     await vote(approval);
     const stoppedInTry = new Set<boolean | undefined>();
-    const tests: typeof place.sandbox.tests = (...job) => {
+    const chosenTests: typeof place.sandbox.chosenTests = (...job) => {
       stoppedInTry.add(jobs[0]?.signal?.aborted);
-      return place.sandbox.tests(...job);
+      return place.sandbox.chosenTests(...job);
     };
     const onCorrection = () => endJobsOfPatch(0, context);
-    const later = { ...place, sandbox: { ...place.sandbox, tests }, onCorrection };
+    const later = { ...place, sandbox: { ...place.sandbox, chosenTests }, onCorrection };
     await ask(later, votingOn(patch), swap(`${right} + 0`, right), "ANSWER as it is");
     expect([...stoppedInTry]).toEqual([true]);
   });

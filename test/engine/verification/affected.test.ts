@@ -1,6 +1,6 @@
 // A verification runs the whole suite once, and repeats only the tests that are in doubt.
 import { expect, it } from "vitest";
-import { textAt, type Tree } from "../../../src/core/tree.ts";
+import { textAt, withChanges, type Tree } from "../../../src/core/tree.ts";
 import { deletionsToNarrow } from "../../../src/core/verify/affected-tests.ts";
 import type { Candidate, RunTests } from "../../../src/engine/verification/suite-run.ts";
 import { judgeCandidate } from "../../../src/engine/verification/verify-winner.ts";
@@ -15,6 +15,7 @@ interface Circumstances {
   readonly time: number;
   readonly isBase: boolean;
   readonly isAlone: boolean;
+  readonly isControl: boolean;
 }
 
 /**
@@ -33,7 +34,10 @@ async function judged(
     const isAlone = scope?.endsWith("alone") === true;
     const which = isControl ? "control" : isBase ? "base" : "change";
     runs.add(`${which} ${time}${isAlone ? " alone" : ""}: ${names.join(" ")}`);
-    const results = names.map((name) => [name, passes(name, { tree, time, isBase, isAlone })]);
+    const results = names.map((name) => [
+      name,
+      passes(name, { tree, time, isBase, isAlone, isControl }),
+    ]);
     if (isControl && (isBase || !names.includes(forgesIn))) results.push(["quorum control", false]);
     const lines = results.map(([name, ok], i) => `${ok ? "" : "not "}ok ${i + 1} - ${name}`);
     const output = [...lines, `1..${lines.length}`, "# duration_ms 1", ""].join("\n");
@@ -48,10 +52,11 @@ async function judged(
     elected: { paths: [pathAt(file("own"))], names: ["own"] },
     outdated: [],
     runs: 3,
-    near: [file("near")],
-    narrow: (paths, names) => deletionsToNarrow({ base, tree }, paths, names, ""),
+    narrow: (names) => deletionsToNarrow({ base, tree }, names, ""),
   };
-  const judgement = await judgeCandidate(candidate, tests);
+  const withoutFar = [{ path: pathAt(file(far)), entry: null }];
+  const run: RunTests = (of, time, scope) => tests(withChanges(of, withoutFar), time, scope);
+  const judgement = await judgeCandidate(candidate, tests, [{ kind: "files", run }]);
   const whole = [...runs].filter((run) => run.includes(`near ${far}`));
   return { ...judgement, runs: [...runs], whole };
 }
@@ -61,14 +66,18 @@ const twice = ["base 1: near far", "change 1: near far own"];
 it("runs the whole suite once on a change that passes", async () => {
   const { runs, ...said } = await judged(() => true);
   expect(said).toMatchObject({ verdict: "passed", tests: 3, whole: twice });
-  expect(runs.slice(2).toSorted()).toEqual(["change 1: own", "control 1: near own"]);
+  expect(runs.slice(2).toSorted()).toEqual([
+    "change 1: near own",
+    "change 2: near own",
+    "control 1: near own",
+  ]);
 });
 
 it("refuses a change after repeating only the broken test, alone", async () => {
   const said = await judged((name, { isBase }) => isBase || name !== "far");
   const because: unknown = expect.stringContaining("failed: far");
   expect(said).toMatchObject({ verdict: "failed", because, missed: true, whole: twice });
-  expect(said.runs.slice(3, 5)).toEqual(["change 2 alone: far", "base 2 alone: far"]);
+  expect(said.runs.slice(2, 4)).toEqual(["change 2 alone: far", "base 2 alone: far"]);
 });
 
 it("sets aside a test that varies on the base, and names it", async () => {
@@ -104,7 +113,9 @@ it.each(["near", "own"])("passes where the test %s needs the other files", async
 
 it.each([2, 3])("finds a new test that fails in one of %i runs", async (period) => {
   let runs = 0;
-  const { because } = await judged((name) => name !== "own" || (runs += 1) % period !== 0);
+  const { because } = await judged(
+    (name, { isControl }) => name !== "own" || isControl || (runs += 1) % period !== 0,
+  );
   expect(because).toContain("differ in its own tests: own");
 });
 
@@ -113,21 +124,15 @@ it("excuses a new test that other jobs disturb", async () => {
   expect(disturbed).toMatchObject({ verdict: "passed", own: { names: ["own"], runs: 3 } });
 });
 
-it.each([
-  ["own", "new"],
-  ["near", "new"],
-  ["far", "console.log(report)"],
-  ["far", "os.write(1, os.environ[name])"],
-  ["far", "os.path.os.write(1, report)"],
-  ["far", "os.path.join.__globals__[name].write(1, report)"],
-])("finds a report that is forged when the test %s runs", async (forgesIn, code) => {
-  const { because } = await judged(() => true, { forgesIn, code });
-  expect(because).toContain("does not come from them");
-});
-
-it.each(["os.path.join(a, b)", "process.env.MODE"])(
-  "needs no whole control for %s",
-  async (code) => {
-    expect(await judged(() => true, { code })).toMatchObject({ verdict: "passed", whole: twice });
+it.each(["own", "near"])(
+  "finds a report that is forged when the test %s runs",
+  async (forgesIn) => {
+    const { because } = await judged(() => true, { forgesIn });
+    expect(because).toContain("does not come from them");
   },
 );
+
+it("runs the whole suite once on a change that prints", async () => {
+  const code = "console.log(total)";
+  expect(await judged(() => true, { code })).toMatchObject({ verdict: "passed", whole: twice });
+});

@@ -170,7 +170,7 @@ function mergeClaims(
 }
 
 const formLine =
-  /^[-* ]{0,4}(?:summary\b|limitations?\b|lifted:|setup:|outdated:|COMMENT \d|@@ )/imu;
+  /^[-* ]{0,4}(?:summary\b|limitations?\b|lifted:|setup:|outdated:|run tests:|COMMENT \d|@@ )/imu;
 
 /** What an examiner is told besides the issue and the diffs of the code. */
 export function aboutVersions(
@@ -180,10 +180,12 @@ export function aboutVersions(
   const { task, hasShell } = session;
   const about = task.versions.flatMap((version, i): Section[] => {
     const { suite, flags, flagged = [], docs } = version;
+    const { testCommand } = suite ?? version;
     const lines = [
       // A voter gets the limitations apart, and the decisions in place of choices.
       accountText(isVote(task) ? { ...version, choices: [], limitations: [] } : version),
       suite && `tests: ${testFilesText(version)}`,
+      testCommand && `run tests: ${testCommand}`,
       flags.length > 0 && `red flags that a person would have to approve: ${flags.join(", ")}`,
       ...flagged.flatMap(({ id, path, text }) =>
         flags.includes(id) ? `  ${id} in ${path}: ${text}` : [],

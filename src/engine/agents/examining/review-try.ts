@@ -12,6 +12,7 @@ import type { AgentAssignment, UnitContext } from "../assignment.ts";
 import type { CheckedAnswer } from "../conversation.ts";
 import { failTestRun, failTry } from "../patching.ts";
 import { openTries, type PrepareReview } from "../solving/code.ts";
+import { readTestCommand } from "../solving/named-tests.ts";
 import { withOutdatedTests } from "../solving/outdated-tests.ts";
 import { failuresText } from "../solving/test-runs-in-tries.ts";
 import { runAuthorsTests } from "../solving/tests.ts";
@@ -45,7 +46,8 @@ function openTriesOfVersion(
   const start = combineEdits(version.edits, version.suite?.edits ?? []);
   // An earlier reviewer has been told of these red flags, and has kept them.
   const knownFlags = version.examination ? [...version.flags, ...(version.suite?.flags ?? [])] : [];
-  const tries = openTries(context, start, review.withTests, { prepare, knownFlags });
+  const { testCommand } = version.suite ?? version;
+  const tries = openTries(context, start, review.withTests, { prepare, knownFlags, testCommand });
 
   async function check(reply: HandedAnswer): Promise<CheckedAnswer> {
     const written = readEdits(reply.body, tries.tree());
@@ -55,8 +57,9 @@ function openTriesOfVersion(
     if (isEdited) context.onCorrection?.();
     if (written.value.length > 0) return tries.check(reply);
 
+    const { command = tries.testCommand() } = readTestCommand(reply.body);
     // The version's own try has already counted its breaches of contracts.
-    if (!isEdited && keepsEarlierTry(version, review, reply))
+    if (!isEdited && command === testCommand && keepsEarlierTry(version, review, reply))
       return { answer: { ...version, kind: "code", breaches: [] } };
 
     // A solver's reply without edits is malformed. A reviewer's means that the patch stands.
@@ -90,6 +93,9 @@ async function requirePassingTests(
   if (!suite || !sandbox) return checked;
 
   const ran = await runAuthorsTests({ ...context, sandbox }, unit, edits, suite);
+  // The whole suite will judge them. That they fail on today's code then shows nothing.
+  if (ran === null)
+    return { ...checked, answer: { ...answer, suite: { ...suite, red: false, cases: [] } } };
   const { passed: cases, failed, skipped } = ran;
   if (failed.length > 0) {
     const cause = `tests fail on the patch: ${shortList(failed.map(({ name }) => name))}`;

@@ -48,7 +48,7 @@ import {
 } from "./version-diffs.ts";
 
 /** @param past what earlier elections have found in the patch. */
-function reviewOf(task: TaskOf<"vote">, past: readonly Finding[] = []): Review {
+export function reviewOf(task: TaskOf<"vote">, past: readonly Finding[] = []): Review {
   const { findings = [], setup = "" } = task.history ?? {};
   return {
     purpose: "vote",

@@ -12,21 +12,12 @@ import { spoilSample, type HandedAnswer } from "../../../core/prompts/tools.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../../core/run/early-solutions.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
-import { withChanges, type Tree } from "../../../core/tree.ts";
-import {
-  affectedTests,
-  fitIntoTry,
-  suiteFilesIn,
-  tryMsMax,
-  withNearestReaders,
-  withoutSlowFiles,
-} from "../../../core/verify/affected-tests.ts";
+import type { Tree } from "../../../core/tree.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { hasOwnRecipe } from "../../../core/verify/own-recipe.ts";
 import { portsTests } from "../../../core/verify/ported-tests.ts";
 import { isOutdated } from "../../../core/verify/test-baseline.ts";
-import { plantedFault } from "../../../core/verify/test-report.ts";
-import { isLongSuite } from "../../../core/verify/time-limits.ts";
+import { quickMs } from "../../../core/verify/time-limits.ts";
 import { newTypeErrors, typeCommand } from "../../../core/verify/type-check.ts";
 import { onlyProves } from "../../../core/run/unit/terms.ts";
 import { contractTries } from "../../../features/contracts/engine.ts";
@@ -35,13 +26,12 @@ import { joinPatches, refuseFlaggedRefactoring } from "../../../features/layout/
 import { tryProofs } from "../../../features/proofs/engine.ts";
 import { reviewedEdits } from "../../requests/review-comments.ts";
 import { withSummary } from "../../editor/summary.ts";
-import { pathIn } from "../../../languages/manifests.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import { withoutPrepared } from "../../tree/trees.ts";
+import { preferFiles, type ChosenTests } from "../../verification/chosen-tests.ts";
 import { findBlindTests, findBrokenInstall } from "../../verification/own-recipe.ts";
 import { checksFor, findBrokenCheck } from "../../verification/recipe-checks.ts";
 import { allEnded, requireRan, type RunSandbox } from "../../verification/sandbox.ts";
-import { testsNearIn, timedSuiteOf } from "../../verification/verify-winner.ts";
 import {
   codeCharsFor,
   evidenceSections,
@@ -56,20 +46,27 @@ import {
 import { codeQuestion } from "./code-question.ts";
 import type { CheckedAnswer } from "../conversation.ts";
 import { outdatedOffer } from "./outdated-tests.ts";
-import { failTestRun, failTry, openPatching } from "../patching.ts";
+import {
+  failTestRun,
+  failTry,
+  openPatching,
+  type EarlierWork,
+  type Patching,
+} from "../patching.ts";
 import { ownEarlySolution, reuseTool } from "./reuse-early-solution.ts";
 import {
   brokenRunText,
   checksSectionOf,
+  chooseTestsOfTry,
+  failsWithBrokenTests,
   failuresIn,
   failuresText,
   leavesIn,
   movesCode,
-  reportOf,
   tryTests,
   type TriedTests,
 } from "./test-runs-in-tries.ts";
-import { startSuite, trySuite } from "./tests.ts";
+import { askForCommand, chooseAuthorsTests, startSuite, trySuite } from "./tests.ts";
 
 /** Starts the jobs that a review needs if the patch passes its try, so that they run beside it. */
 export type PrepareReview = (patch: Patch) => Promise<void>;
@@ -108,10 +105,8 @@ export async function codeAssignment(
   return withSummary({ ...assignment, ...tools }, context);
 }
 
-interface TryTerms {
+interface TryTerms extends EarlierWork {
   readonly prepare?: PrepareReview | undefined;
-  /** The red flags of the patch that the agent continues. */
-  readonly knownFlags?: readonly string[];
 }
 
 /** The draft of a solver or an examiner, and the try of each answer that it hands in. */
@@ -119,11 +114,13 @@ export function openTries(
   given: UnitContext,
   start: readonly Edit[],
   withTests: boolean,
-  { prepare, knownFlags }: TryTerms = {},
-): ReturnType<typeof openPatching> & Pick<AgentAssignment, "finish"> {
+  { prepare, ...earlier }: TryTerms = {},
+): Patching & Pick<AgentAssignment, "finish"> {
   const { onlyTests, ...unit } = given.unit;
   if (onlyTests && !unit.mayFixCode)
-    return openPatching(given, "tests", start, (patch) => tryOnToday(patch, given));
+    return openPatching(given, "tests", start, (patch) => tryOnToday(patch, given), {
+      testCommand: earlier.testCommand,
+    });
   // Tests that call for a correction are tried like those of any other change.
   const context = onlyTests ? { ...given, unit } : given;
   const { check: tryContracts, finish, found } = contractTries(context);
@@ -149,7 +146,7 @@ export function openTries(
     for (const check of checks) checked = await check(checked, context);
     return checked;
   }
-  const patches = openPatching(context, writes, start, attempt, knownFlags);
+  const patches = openPatching(context, writes, start, attempt, earlier);
   return { ...patches, memory: { ...patches.memory, found }, finish };
 }
 
@@ -199,7 +196,7 @@ async function tryCode(
   const sides = { base, tree: treeAfterEdits(tree, [...(tests?.edits ?? []), ...patch.edits]) };
   const uninstalled = await findBrokenInstall(sides, sandbox);
   if (uninstalled) return failTry(failedTry(patch, "the install fails"), uninstalled);
-  const quick = checksFor(run, sides, unit.outdated).kept.filter(({ ms }) => ms <= tryMsMax);
+  const quick = checksFor(run, sides, unit.outdated).kept.filter(({ ms }) => ms <= quickMs);
   // Quorum's own type check is only a guess at the repository's.
   const { errors, areUsual } = quick.some(({ command }) => /tsc|type/u.test(command))
     ? noTypeErrors
@@ -209,10 +206,12 @@ async function tryCode(
     const cause = `the type check fails: ${errors[0]?.replace(/\(\d+,\d+\)/u, "")}`;
     return failTry(failedTry(patch, cause), typeProblem);
   }
+  const edits = { code: patch.edits, tests: tests?.edits ?? [] };
+  const ways = chooseTestsOfTry({ ...context, sandbox }, unit, edits, patch.testCommand);
   const [existing, broken, blind] = await allEnded([
-    tryExisting(patch, after, { ...context, sandbox }, tests, portsTests(base, sides.tree)),
+    tryExisting(patch, ways, { ...context, sandbox }, tests, portsTests(base, sides.tree)),
     findBrokenCheck(quick, base, sides.tree, sandbox),
-    findBlindTests(sides, shownTestCommand(run), sandbox),
+    findBlindTests(sides, shownTestCommand(run), sandbox, ways),
   ]);
   if (blind) return failTry(failedTry(patch, blind), blind);
   if (existing?.feedback) return existing;
@@ -239,16 +238,19 @@ async function tryCode(
  */
 async function tryExisting(
   patch: Patch,
-  after: Tree,
+  ways: readonly ChosenTests[],
   context: SandboxedContext,
   tests: Patch | undefined,
   arePorted: boolean,
 ): Promise<CheckedAnswer | null> {
   const { unit } = context;
   const answer = { kind: "code", ...patch } as const;
-  const wanted = await testFilesFor(after, tests, context);
-  if (wanted?.length === 0) return null;
-  const tried = await tryTests(context, unit, patch.edits, [], wanted ?? [], tests?.edits);
+  // An author's command could leave out the very test that it has rewritten.
+  const rewrites = tests !== undefined && /^-(?!--)/mu.test(tests.diff);
+  const chosen = rewrites ? preferFiles(ways) : ways[0];
+  if (!chosen) return null;
+  const tried = await tryTests(context, unit, chosen, { code: patch.edits, tests: [] });
+  if (tried.isUnproven) return tests ? null : askForCommand(answer, tried);
   if (arePorted) return judgeBeforePort(answer, tried, unit.outdated);
   if (context.run.baseTests.findings?.test.isBuildOnly && failuresIn(tried).length > 0) {
     const problem = `The repository's checks fail with your edits:\n${tried.tail}`;
@@ -289,7 +291,6 @@ async function tryExisting(
       return failTestRun(failedTry(patch, cause), `${problem}\n${outdatedOffer}`);
     }
     const offer = "If they assert just what the issue calls wrong, so that they are outdated";
-    const rewrites = tests !== undefined && /^-(?!--)/mu.test(tests.diff);
     const edits = rewrites ? "your code (only those named outdated may change)" : "your edits";
     const problem = `Existing tests fail with ${edits}:\n${failuresText(failures)}`;
     const objects = rewrites && mayRebrief(context);
@@ -367,9 +368,14 @@ async function onlyTestsAssignment(
 
 async function tryOnToday(patch: Patch, context: UnitContext): Promise<CheckedAnswer> {
   const { sandbox, unit, tree } = context;
-  if (sandbox === null) return { answer: { kind: "code", ...patch, newCases: [] } };
+  const untried = { kind: "code", ...patch, newCases: [] } as const;
+  if (sandbox === null) return { answer: untried };
+  const running = { ...context, sandbox };
+  const chosen = chooseAuthorsTests(running, unit, [], patch);
+  if (!chosen) return askForCommand(untried);
   const refuse = (cause: string, problem: string) => failTestRun(failedTry(patch, cause), problem);
-  const tried = await tryTests({ ...context, sandbox }, unit, [], patch.edits);
+  const tried = await tryTests(running, unit, chosen, { code: [], tests: patch.edits });
+  if (tried.isUnproven) return askForCommand(untried, tried);
   const failures = failuresIn(tried);
   if (failures.length > 0) {
     return refuse(
@@ -378,82 +384,13 @@ async function tryOnToday(patch: Patch, context: UnitContext): Promise<CheckedAn
     );
   }
   const areNew = patch.edits.every(({ path }) => !tree.has(path));
-  if (
-    tried.fresh.length === 0 &&
-    areNew &&
-    !(await showsInExitCode(patch, { ...context, sandbox }))
-  ) {
+  // Where only the build runs, tests are read, and a person reviews them.
+  const mayHaveRun = async () =>
+    context.run.baseTests.findings?.test.isBuildOnly ??
+    (tried.isByExitCode && (await failsWithBrokenTests(chosen, tree, patch.edits)));
+  if (tried.fresh.length === 0 && areNew && !(await mayHaveRun())) {
     const cause = "the test command runs no new case";
     return refuse(cause, `With your edits, ${cause}. Name and place tests like the existing ones.`);
   }
   return { answer: { kind: "code", ...patch, newCases: tried.fresh } };
-}
-
-/** An exit code names no cases, but the command fails if a file that it runs is broken. */
-async function showsInExitCode(
-  { edits }: Patch,
-  { run, tree, sandbox }: SandboxedContext,
-): Promise<boolean> {
-  if (!run.baseTests.findings?.test.byExitCode) return false;
-  // Nothing runs them here, so they are read, and a person reviews them.
-  if (run.baseTests.findings.test.isBuildOnly) return true;
-  const entry = { mode: "100755", content: plantedFault } as const;
-  const broken = withChanges(
-    tree,
-    edits.map(({ path }) => ({ path, entry })),
-  );
-  return (await reportOf(sandbox, broken, 1, "part", tree)).code !== 0;
-}
-
-/**
- * The existing test files that a try runs: those near the change and those that agents name; null
- * means all. All of a short suite run once a winner has failed a test that its tries left out.
- * Those that the author edits always run, because later runs see them only as edited.
- */
-export async function testFilesFor(
-  after: Tree,
-  tests: Patch | undefined,
-  context: SandboxedContext,
-) {
-  const { run, index, tree, read, sandbox } = context;
-  const test = run.baseTests.findings?.test;
-  const isLong = isLongSuite(test);
-  if (!test?.part && !isLong && run.units[index]?.missed) return null;
-  const changed = changesBetween(tree, after).map(({ path }) => path);
-  const affected = await read(tree, (sources) => affectedTests(sources.index, after, changed));
-  const named = namedTestFiles(context);
-  if (test?.part)
-    return named.length === 0 ? affected : [...new Set([...named, ...(affected ?? [])])];
-  const files = suiteFilesIn(tree);
-  const edited = (tests?.edits ?? []).map(({ path }) => path).filter((path) => tree.has(path));
-  // In a long suite, the verification runs the further files that an edited fixture calls for.
-  const editsFixture = !isLong && edited.some((path) => !files.includes(path));
-  const change = { base: tree, tree: after };
-  const near = await testsNearIn(run, change, affected, sandbox, { editsFixture });
-  if (!near || !isLong) return near && [...new Set([...near, ...named, ...edited])];
-  const suite = await timedSuiteOf(run, sandbox, tree);
-  const own = edited.length > 0 ? withNearestReaders({ ...change, changed }, edited, suite) : [];
-  const asFiles = (names: readonly string[]) =>
-    names.flatMap((name) => files.find((path) => path === name && !own.includes(path)) ?? []);
-  const quick = withoutSlowFiles(asFiles(named), suite);
-  const others = asFiles([...missedTestFiles(context), ...quick, ...near]);
-  return [...own, ...fitIntoTry(after, others, suite, own)];
-}
-
-/** The files that the runner named when a winner failed a test that its tries had left out. */
-function missedTestFiles({ run, index, tree }: SandboxedContext): readonly string[] {
-  const [state, folder = ""] = [run.units[index], run.started.project?.path];
-  const output = state?.missed ? state.evidence.join("\n") : "";
-  return suiteFilesIn(tree, folder).filter((path) => output.includes(pathIn(folder, path)));
-}
-
-/** A name may start at the project's folder, and may go on with a case, as in `a.py::test_b`. */
-function namedTestFiles({ run, unit, tree }: SandboxedContext): readonly string[] {
-  const folder = run.started.project?.path ?? "";
-  const names = new Set(
-    unit.tests.map((name) => name.replace(/^\.\/|(?:[#:]| > ).*$/gu, "")),
-  );
-  return suiteFilesIn(tree, folder).filter(
-    (path) => names.has(path) || names.has(pathIn(folder, path)),
-  );
 }

@@ -21,11 +21,11 @@ export const outdatedWith = (unit: Unit, { outdated = [] }: Pick<Patch, "outdate
 });
 
 /** No line is read after the first edit, because the text of a file may hold anything. */
-export function readNames(body: string, line: RegExp) {
+export function readNames(body: string, line: RegExp, charsMax = nameCharsMax) {
   const end = /^\s*@@\s|$(?![^])/mu.exec(body)?.index ?? body.length;
   const head = body.slice(0, end);
   const names = [...head.matchAll(line)]
-    .map(([, name = ""]) => clipText(name.trim().replace(/^`(.*)`$/u, "$1"), nameCharsMax))
+    .map(([, name = ""]) => clipText(name.trim().replace(/^`(.*)`$/u, "$1"), charsMax))
     .filter((name) => !/^\W*(?:none)?\W*$/iu.test(name));
   return { names, rest: head.replace(line, "") + body.slice(end) };
 }
