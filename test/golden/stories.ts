@@ -575,6 +575,7 @@ export const stories: Readonly<Record<string, Story>> = {
   "line-is-red": () => onLine(false),
   "github-is-down": () => played(ports.githubIsDown()),
   "missed-by-tries": () => played(ports.missedByTries()),
+  "named-tests": () => played(ports.namedTests),
   "corrected-pull": () =>
     played({
       config: { vote: defaultConfig.vote },

@@ -54,7 +54,7 @@ function repository(
   const jobs: Circumstances[] = [];
   async function runTests(job: SandboxJob) {
     const isFixed = textAt(job.tree, pathAt(source))?.includes("Math.sign") === true;
-    const named = job.command.match(/test\/\S+\.mjs/gu) ?? [];
+    const named: readonly string[] = job.command.match(/test\/\S+\.mjs/gu) ?? [];
     const files = [...job.tree].filter(([path]) =>
       named[0] ? named.includes(path) : path.endsWith(".test.mjs"),
     );

@@ -30,7 +30,7 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "no quiet time",
-    seed: 11,
+    seed: 34,
     shows: /^2 comments <!-- quorum:status|^2 pull requests quorum|was lost or never ended$/,
     follows: /^issue 7 u\d was merged \d+ times$|^it ended as .*(?:units|blocked)|quorum:ask /,
   },
