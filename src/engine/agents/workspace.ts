@@ -1,7 +1,7 @@
 // An agent's workspace: its draft, which holds the edits that it wrote as text and those that its
 // commands made, and what it is told about each command.
 import { digest } from "../../core/kernel.ts";
-import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
+import { applyEdits, plainText, restoreEndings, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { editCharsMax, vendoredCharsMax, type Edit } from "../../core/patch/edit.ts";
 import { exactDiffOf } from "../../core/patch/diff.ts";
@@ -11,7 +11,14 @@ import { isProtectedPath } from "../../core/red-flags/test-and-protected-paths.t
 import { isVendoredFile } from "../../core/red-flags/whole-files.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
-import { selectPaths, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
+import {
+  selectPaths,
+  textAt,
+  withChanges,
+  type Change,
+  type Path,
+  type Tree,
+} from "../../core/tree.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { joinWithheld, withholdChanges } from "../../features/withheld-patches/model.ts";
 import { withFiles } from "../../languages/supervisor.ts";
@@ -230,13 +237,17 @@ export async function runCommand(
   }
   const outcome = requireRan(result);
   const { changes = [], leftOut = [], isNew = false, hasProcesses } = outcome.files ?? {};
-  const undone = changes.length > 0 ? draft.adopt(changes) : [];
+  const before = draft.tree();
+  const kept = changes.map((change) => keepLineEndings(before, change));
+  const restored = kept.filter((change, i) => change !== changes[i]);
+  const undone = changes.length > 0 ? draft.adopt(kept) : [];
   const notes = [
     endingOf(outcome, limitSeconds),
     isNew && hasRun ? "The workspace was made again: your edits stay, ignored files are gone." : "",
     hasProcesses ? "What runs in the background is paused until your next command." : "",
     listNote("Changed", changes, ({ path, entry }) => (entry ? path : `${path} (deleted)`)),
     buildCall.test(command) && changes.some(({ path }) => draft.first.has(path)) ? buildAdvice : "",
+    listNote(endingsNote, restored, ({ path }) => path),
     listNote("Undone", undone, (cause) => cause),
     listNote("Not kept", leftOut, ({ path, cause }) => `${path} (${cause})`),
   ].flatMap((note) => (note === "" ? [] : `[${note}]`));
@@ -245,6 +256,19 @@ export async function runCommand(
   const text = [cutOutput(output, charsMax), ...notes].join("\n").trim();
   const hasFailed = outcome.kind === "limit" || outcome.code !== 0;
   return { text: text || "[No output.]", hasFailed };
+}
+
+const endingsNote = "CRLF is kept, unless a command changes nothing else in the file";
+
+/** A script that reads a text and writes it back often turns all its CRLF into LF by the way. */
+function keepLineEndings(before: Tree, change: Change): Change {
+  const [{ path, entry }, old] = [change, textAt(before, change.path)];
+  const now = entry?.content;
+  if (!entry || typeof now !== "string" || !old?.includes("\r\n") || now.includes("\r\n"))
+    return change;
+  const isOnlyConverted = plainText(old) === plainText(now);
+  if (isOnlyConverted) return change;
+  return { path, entry: { ...entry, content: restoreEndings(old, plainText(now)) } };
 }
 
 const beforeWord = /^\s*before(?:\s*(?:;|&&)\s*|\s+)/u;
