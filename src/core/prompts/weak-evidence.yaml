@@ -24,8 +24,7 @@ exitCodeOnly: >-
   fail with them on today's code.
 
 longSuite: >-
-  The whole suite takes {{takes}}. Run only single test files yourself. Quorum runs the rest
-  on the finished change.
+  The whole suite takes {{takes}}. Run only single test files yourself.
 
 suiteLimit: >-
   Quorum's run of the tests, with the new ones, must end within {{limit}}.

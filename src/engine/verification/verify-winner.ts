@@ -300,6 +300,7 @@ async function judgeByTests(
   const test = run.baseTests.findings?.test;
   const candidate: Candidate = {
     ...given,
+    testCommand: own[0]?.kind === "command" ? given.testCommand : undefined,
     mayLackTests: test?.time !== undefined && !hasProvers(run.started),
     narrow: (names) =>
       test?.byExitCode ? [] : deletionsToNarrow(given, names, commandsOf(run).test ?? ""),

@@ -108,7 +108,9 @@ describe.skipIf(!isolates)("an examiner's version", () => {
     const toldAfter = async (line: string) =>
       (await ask(wide, task, `ANSWER\n${line}\n${swap(floor, right)}${away}`, asItIs)).told;
     expect(await toldAfter("")).toEqual([]);
-    expect(await toldAfter(`run tests: node --test ${far} test/round.test.mjs`)).toEqual([containing("is far")]);
+    expect(await toldAfter(`run tests: node --test ${far} test/round.test.mjs`)).toEqual([
+      containing("is far"),
+    ]);
   });
 
   it("goes back if its tests drop an existing one", async () => {

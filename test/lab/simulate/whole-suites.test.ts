@@ -15,7 +15,12 @@ it.each([
   const found: string[] = [];
   const sandbox = watchWholeSuites(
     {
-      run: async ({ tree }) => ({ kind: "finished", code: Number(tree === wrong), output: "", ms: 1 }),
+      run: async ({ tree }) => ({
+        kind: "finished",
+        code: Number(tree === wrong),
+        output: "",
+        ms: 1,
+      }),
     },
     (what) => found.push(what),
   );
