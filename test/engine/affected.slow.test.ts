@@ -107,7 +107,7 @@ it.skipIf(!isolates)(
     });
     expect(one.run().phase).toEqual({ kind: "done" });
     expect(told[0]?.user).toContain(`+  return ${floored}`);
-    // The second attempt's authors name the test that has failed, so a repeated mistake is seen at once.
+    // Its authors now name the test that has failed, so a repeated mistake is seen at once.
     expect(told.at(-1)?.turns?.[0]?.feedback).toContain("uses no floor");
     const pushed = [...one.github.commits.values()].map(({ tree }) => textAt(tree, pathAt(source)));
     expect(pushed.join()).toContain(right);

@@ -23,7 +23,7 @@ export const longSuiteMs = 60_000;
 export const isLongSuite = (test?: TestCommand): boolean =>
   !test?.part && (test?.time?.baseMs ?? 0) > longSuiteMs;
 
-/** A check, or a suite that cannot be divided, runs in a try only if it took no longer than this. */
+/** A check, or a suite that cannot be divided, runs in a try only if it took at most this long. */
 export const quickMs = 20_000;
 
 /** For an agent's shell, generators, measures, formatters and linters. */

@@ -36,7 +36,7 @@ export interface RunSandbox {
   /** @param base with it, a fault of the machine is retried, or thrown as an OutsideError. */
   tests(tree: Tree, time: number, scope?: TestScope, base?: Tree): Promise<TestOutcome>;
   /**
-   * Some tests, within a short limit. Reaching it is no fault of the machine, so nothing is retried.
+   * Some tests, within a short limit. Reaching it is no fault of the machine, and is not retried.
    * @param command an agent's; null for the test command, on a tree without other test files.
    */
   chosenTests(

@@ -62,7 +62,7 @@ export interface SuiteRun {
   readonly output: string;
 }
 
-export type SuiteOutcome =
+type SuiteOutcome =
   | SuiteRun
   | { readonly kind: "limit"; readonly because: string }
   | Extract<SandboxOutcome, { readonly kind: "unavailable" }>;

@@ -246,12 +246,24 @@ async function tryExisting(
   const { unit } = context;
   const answer = { kind: "code", ...patch } as const;
   // An author's command could leave out the very test that it has rewritten.
-  const rewrites = tests !== undefined && /^-(?!--)/mu.test(tests.diff);
-  const chosen = rewrites ? preferFiles(ways) : ways[0];
+  const chosen = rewritesLines(tests) ? preferFiles(ways) : ways[0];
   if (!chosen) return null;
   const tried = await tryTests(context, unit, chosen, { code: patch.edits, tests: [] });
   if (tried.isUnproven) return tests ? null : askForCommand(answer, tried);
   if (arePorted) return judgeBeforePort(answer, tried, unit.outdated);
+  return judgeExisting(patch, tried, context, tests);
+}
+
+const rewritesLines = (tests: Patch | undefined): boolean => /^-(?!--)/mu.test(tests?.diff ?? "");
+
+function judgeExisting(
+  patch: Patch,
+  tried: TriedTests,
+  context: UnitContext,
+  tests: Patch | undefined,
+): CheckedAnswer | null {
+  const { unit } = context;
+  const answer = { kind: "code", ...patch } as const;
   if (context.run.baseTests.findings?.test.isBuildOnly && failuresIn(tried).length > 0) {
     const problem = `The repository's checks fail with your edits:\n${tried.tail}`;
     return failTry(failedTry(patch, "the build, type check or linter fails"), problem);
@@ -291,6 +303,7 @@ async function tryExisting(
       return failTestRun(failedTry(patch, cause), `${problem}\n${outdatedOffer}`);
     }
     const offer = "If they assert just what the issue calls wrong, so that they are outdated";
+    const rewrites = rewritesLines(tests);
     const edits = rewrites ? "your code (only those named outdated may change)" : "your edits";
     const problem = `Existing tests fail with ${edits}:\n${failuresText(failures)}`;
     const objects = rewrites && mayRebrief(context);

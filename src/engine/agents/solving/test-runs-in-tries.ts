@@ -110,7 +110,7 @@ export function chooseTestsOfTry(
   return chooseTests(run, sandbox, { base: withoutPrepared(tree), tree: changed, files, command });
 }
 
-export interface TriedEdits {
+interface TriedEdits {
   readonly code: readonly Edit[];
   readonly tests: readonly Edit[];
 }
