@@ -338,7 +338,9 @@ export function ownPart(change: ChangedTree, wanted: readonly Path[], suite: Sui
   if (!chosen.some((path) => base.has(path))) {
     const inProject = all.filter((path) => isInFolder(suite.folder ?? "", path));
     const [nearest] = rankByNearness(change, inProject, null);
-    if (nearest && nearest.nearness > 0) chosen.push(nearest.path);
+    // A change of only a manifest or a tool's settings is near every test, and names none.
+    const reachesAll = chosen.length === 0 && change.changed.some((path) => isProtectedPath(path));
+    if (nearest && (nearest.nearness > 0 || reachesAll)) chosen.push(nearest.path);
   }
   const helpers = namedLikeTests(tree).filter((path) => hasImports(path) && !isInSuite.has(path));
   const imported = withNeeded(helpers, all, tree).filter((path) => isInSuite.has(path));
