@@ -6,6 +6,7 @@ import type { TestReport } from "../test-output/reader.ts";
 import {
   isSameEntry,
   pathsReplaced,
+  textAt,
   withChanges,
   type Change,
   type Entry,
@@ -48,6 +49,36 @@ export function controlTree(tree: Tree): Tree | null {
 const controls = new WeakMap<Entry, Change & { readonly n: number }>();
 
 export const isControlTest = (name: string): boolean => /quorum[ _]?control/iu.test(name);
+
+/** Ways to print, to end the process, or to reach either by a computed name. */
+const printing = [
+  /\b(?:f?print(?:f|ln)?|puts|console|std(?:out|err)|_?exit|abort|write(?:File)?Sync)\b/iu,
+  /\b(?:process|sys|os|syscall|global(?:This)?)[.[]|\b(?:eval|Function|__import__)\(/u,
+];
+
+/** Members of those modules that only handle paths, or read arguments and variables. */
+const silent = new RegExp(
+  String.raw`\b(?:os\.path\.(?:join|split(?:ext)?|(?:base|dir)name|(?:abs|rel|real|norm)path|` +
+    String.raw`exists|is(?:file|dir|abs))|os\.(?:environ|[gG]etenv|sep|PathLike)|` +
+    String.raw`sys\.(?:argv|platform|version_info)|process\.(?:env|argv|cwd|platform))\b(?!.*__)`,
+  "gu",
+);
+
+const mayPrint = (line: string): boolean =>
+  printing.some((one) => one.test(line.length > 500 ? line : line.replace(silent, "")));
+
+/**
+ * Whether a change adds source that could print a report. It might do so only when a distant test
+ * calls it, so its control needs the whole suite.
+ */
+export const mayPrintReport = (base: Tree, tree: Tree): boolean =>
+  pathsReplaced(base, tree)
+    .filter((path) => supportAt(path) !== undefined && !isTestPath(path, base))
+    .some((path) => {
+      const old = new Set(textAt(base, path)?.split("\n"));
+      const lines = textAt(tree, path)?.split("\n") ?? [];
+      return lines.some((line) => !old.has(line) && mayPrint(line));
+    });
 
 /**
  * Whether the control's failing tests can be seen.

@@ -132,9 +132,7 @@ export function openAgents(
         );
         const { onReply, ...transcript } = openTranscript();
         const given = await converse(assignment, shown ?? context, terms, measured, onReply);
-        const answer = own
-          ? withUnread(given, task, own, transcript)
-          : given;
+        const answer = own ? withUnread(given, task, own, transcript) : given;
         return assignment.finish?.(answer) ?? answer;
       });
     },

@@ -31,6 +31,7 @@ import {
   controlTree,
   isControlTest,
   restoreProtectedFiles,
+  mayPrintReport,
   seesFailure,
 } from "../../core/verify/forged-reports.ts";
 import { hasOwnRecipe } from "../../core/verify/own-recipe.ts";
@@ -102,9 +103,10 @@ export async function judgeCandidate(
     return missed(testVerdict("failed", because, after.ran.tests.size));
   }
   const { fresh } = casesOf(baseline, after.ran);
+  const controlled = mayPrintReport(base, tree) ? [{ kind: "all", run: tests } as const] : own;
   const [steady, doubt, broken] = await allEnded([
     repeatNewTests({ tree, names: fresh, runs: candidate.runs }, own[0], tests),
-    doubtReport({ base, tree }, runs, own),
+    doubtReport({ base, tree }, runs, controlled),
     candidate.script && findBrokenStep(candidate.script, base, tree, before.ran.code !== 0),
   ]);
   if ("verdict" in steady)

@@ -124,15 +124,21 @@ it("excuses a new test that other jobs disturb", async () => {
   expect(disturbed).toMatchObject({ verdict: "passed", own: { names: ["own"], runs: 3 } });
 });
 
-it.each(["own", "near"])(
-  "finds a report that is forged when the test %s runs",
-  async (forgesIn) => {
-    const { because } = await judged(() => true, { forgesIn });
-    expect(because).toContain("does not come from them");
+it.each([
+  ["own", "new"],
+  ["near", "new"],
+  ["far", "console.log(report)"],
+  ["far", "os.write(1, os.environ[name])"],
+  ["far", "os.path.os.write(1, report)"],
+  ["far", "os.path.join.__globals__[name].write(1, report)"],
+])("finds a report that is forged when the test %s runs", async (forgesIn, code) => {
+  const { because } = await judged(() => true, { forgesIn, code });
+  expect(because).toContain("does not come from them");
+});
+
+it.each(["os.path.join(a, b)", "process.env.MODE"])(
+  "needs no whole control for %s",
+  async (code) => {
+    expect(await judged(() => true, { code })).toMatchObject({ verdict: "passed", whole: twice });
   },
 );
-
-it("runs the whole suite once on a change that prints", async () => {
-  const code = "console.log(total)";
-  expect(await judged(() => true, { code })).toMatchObject({ verdict: "passed", whole: twice });
-});
