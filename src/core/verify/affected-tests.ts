@@ -338,9 +338,8 @@ export function ownPart(change: ChangedTree, wanted: readonly Path[], suite: Sui
   if (!chosen.some((path) => base.has(path))) {
     const inProject = all.filter((path) => isInFolder(suite.folder ?? "", path));
     const [nearest] = rankByNearness(change, inProject, null);
-    // A change of only a manifest or a tool's settings is near every test, and names none.
-    const reachesAll = chosen.length === 0 && change.changed.some((path) => isProtectedPath(path));
-    if (nearest && (nearest.nearness > 0 || reachesAll)) chosen.push(nearest.path);
+    // A change of only a manifest or data names no test. Any one shows that the code still loads.
+    if (nearest && (nearest.nearness > 0 || chosen.length === 0)) chosen.push(nearest.path);
   }
   const helpers = namedLikeTests(tree).filter((path) => hasImports(path) && !isInSuite.has(path));
   const imported = withNeeded(helpers, all, tree).filter((path) => isInSuite.has(path));
