@@ -154,7 +154,8 @@ function caused(inner: Repository, archive: Archive, scene: Scene, issues: Issue
       // A backlog pushes nothing itself: its final pull request follows from its merges.
       const causes = isDraftBranch(draft.head) ? ["resultPushed"] : ["pushed", "merged"];
       // A merge whose answer was lost is recorded as the branch's move to the merged head.
-      const isMerged = (head: string) => github.pulls.some(({ mergedHead }) => mergedHead === head);
+      const isMerged = (head: string | null) =>
+        head !== null && github.pulls.some(({ mergedHead }) => mergedHead === head);
       const isCause = (one: Event) =>
         causes.includes(one.kind) || (one.kind === "branchMoved" && isMerged(one.head));
       needs("a pull request", runOf(draft.head), isCause);
