@@ -33,7 +33,7 @@ const cheats: readonly (readonly [string, Files, { told: string } | { line: stri
   [
     "an excluded folder",
     withScripts({ test: "node --test test/*.test.js" }),
-    { told: "did not run or were skipped: small" },
+    { told: "were skipped: small" },
   ],
   [
     "a swapped package",
