@@ -32,9 +32,15 @@ export const withNamedTests = (agents: Agents, seed: number): Agents => ({
  */
 export function watchWholeSuites(inner: Sandbox, violate: (what: string) => void): Sandbox {
   const tested = new Set<string>();
+  /** A failure is repeated twice on the base, to see whether it varies there. */
+  let hasSecondRepeat = false;
   function note(tree: Tree, key: string): void {
     if (isStep(tree)) violate("the whole suite ran on a step of a series");
-    if (tested.has(key)) violate("the whole suite ran twice on one tree, and nothing had failed");
+    if (tested.has(key)) {
+      if (!hasSecondRepeat)
+        violate("the whole suite ran twice on one tree, and nothing had failed");
+      hasSecondRepeat = false;
+    }
     tested.add(key);
   }
   return {
@@ -42,7 +48,10 @@ export function watchWholeSuites(inner: Sandbox, violate: (what: string) => void
       // A tree has other packages on another base, so it is tested there again.
       if (isWholeSuite(job)) note(job.tree, `${job.project?.base.head} ${treeDigest(job.tree)}`);
       const outcome = await inner.run(job);
-      if (outcome.kind !== "finished" || outcome.code !== 0) tested.clear();
+      if (outcome.kind !== "finished" || outcome.code !== 0) {
+        tested.clear();
+        hasSecondRepeat = isWholeSuite(job);
+      }
       return outcome.kind === "finished" && isWholeSuite(job)
         ? { ...outcome, ms: suiteMs }
         : outcome;
