@@ -94,7 +94,7 @@ const edited = (base: Tree, path: Path, content: string): Tree =>
 
 async function colourOf(base: Tree, tree: Tree, tests: RunTests, script?: ScriptCheck) {
   const change = { base, tree, script, outdated: [], runs: 1, elected: { paths: [], names: [] } };
-  const { verdict, because } = await judgeCandidate(change, tests, [{ kind: "all", run: tests }]);
+  const { verdict, because } = await judgeCandidate(change, tests);
   console.error(values.verbose ? because : because.slice(0, 160).split("\n")[0]);
   return { passed: "green", failed: "red", inconclusive: "inconclusive" }[verdict];
 }

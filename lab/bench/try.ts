@@ -9,7 +9,7 @@ import { openLocalSandbox } from "../../src/cli/checkout/project.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { isTestPath } from "../../src/core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../src/core/tree.ts";
-import { ownPart } from "../../src/core/verify/affected-tests.ts";
+import { deletionsToNarrow, withoutCases } from "../../src/core/verify/affected-tests.ts";
 import { cachesOf, isRenewedIn } from "../../src/core/verify/dependencies.ts";
 import type { SandboxJob } from "../../src/core/verify/sandbox-port.ts";
 import { trialOf } from "../../src/core/verify/usable-test-command.ts";
@@ -53,9 +53,11 @@ try {
   const { changes } = applied.files;
   const tests = changes.map((one) => one.path).filter((one) => isTestPath(one, job.tree));
   const edited = withChanges(job.tree, changes);
-  const change = { base: job.tree, tree: edited, changed: changes.map((one) => one.path) };
-  const others = tests.length === 0 ? [] : ownPart(change, tests, job).deletions;
-  const [before, after] = [withChanges(job.tree, others), withChanges(edited, others)];
+  const others =
+    tests.length === 0
+      ? []
+      : deletionsToNarrow({ base: job.tree, tree: edited }, tests, [], job.command);
+  const [before, after] = [withoutCases(job.tree, others), withoutCases(edited, others)];
 
   // Some caches serve only a plain call of their tool, so nothing may be added to the command.
   const isTimed = !cachesOf(project).some((one) => one.isRenewedBy && isRenewedIn(one, job));

@@ -78,7 +78,7 @@ export function simulatedSandbox(
   chance: Random,
   sleep: (ms: number) => Promise<void>,
   faults: { count(kind: string): void },
-  passed: (tree: Tree, job: SandboxJob) => void,
+  passed: (tree: Tree) => void,
 ): Sandbox {
   return {
     async run(job: SandboxJob) {
@@ -92,7 +92,7 @@ export function simulatedSandbox(
         ([path, e], i) => `${failsInSandbox(e) ? "not ok" : "ok"} ${i + 1} - ${path}`,
       );
       const bad = [...job.tree.values()].some(failsInSandbox);
-      if (!bad) passed(job.tree, job);
+      if (!bad) passed(job.tree);
       const n = files.length;
       const failed = files.filter(([, e]) => failsInSandbox(e)).length;
       const sums = [`1..${n}`, `# tests ${n}`, `# pass ${n - failed}`, `# fail ${failed}`];

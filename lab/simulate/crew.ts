@@ -7,7 +7,6 @@ import type { Hub } from "./hub.ts";
 import { withBusyLine } from "./line.ts";
 import { withRequests } from "./requests.ts";
 import { withLargePatches } from "./series.ts";
-import { withNamedTests } from "./whole-suites.ts";
 
 export function crewOf(
   plain: Agents,
@@ -21,6 +20,5 @@ export function crewOf(
 ): Agents {
   const busy = withBusyLine(plain, world, sleep);
   const voting = withSearchingVoters(withRequests(withFlakyCi(busy, world.seed)), world);
-  const large = withLargePatches(voting, world, sleep);
-  return withDescriber(withNamedTests(large, world.seed), world, sleep);
+  return withDescriber(withLargePatches(voting, world, sleep), world, sleep);
 }

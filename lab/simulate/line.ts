@@ -1,4 +1,6 @@
 // The assembly line: agents and people who disturb work that others are built on, and its checks.
+import { judgeTask } from "../../src/core/prompts/prompt.ts";
+import { readRanking } from "../../src/core/decisions/model/ranking.ts";
 import { awaitedBy } from "../../src/core/assembly-line/waiting.ts";
 import { memoizeWeakly, ok } from "../../src/core/kernel.ts";
 import { keyOf } from "../../src/core/run/action.ts";
@@ -76,6 +78,7 @@ export function withBusyLine(
       );
       return { ...answer, edits };
     },
+    rank: raiseDecision(1),
     async findNeeds(unit, { run }) {
       const issueAt = (i: number): number => run.plan.units[i]?.issue ?? 0;
       const overtaken = overtakenParts(run, unit).map(issueAt);
@@ -83,6 +86,16 @@ export function withBusyLine(
     },
   };
 }
+
+/** An agent who pays for one call, and chooses the decision with this number. */
+export const raiseDecision =
+  (number: number): NonNullable<Agents["rank"]> =>
+  async ({ decisions }, { run, tree }, call) => {
+    const about = { task: judgeTask, unit: null, part: null, tree };
+    const user = `${run.started.run} ${decisions[0]?.says ?? ""}`;
+    await call({ about, system: "rank", user, outputTokensMax: 10 });
+    return ok(readRanking(`open: ${number}`, decisions));
+  };
 
 /** What the App's world and the Action's do in ways of their own. */
 interface Channels {

@@ -34,6 +34,7 @@ export function reportingPurchases(agents: Agents, bought: (one: Purchase) => vo
       return reply;
     };
   const [edit, describe] = [agents.edit?.bind(agents), agents.describe?.bind(agents)];
+  const { rank } = agents;
   return {
     ...agents,
     sample: (action, place, call) =>
@@ -45,6 +46,10 @@ export function reportingPurchases(agents: Agents, bought: (one: Purchase) => vo
           const key = `${keyOf(action)}/${treeDigest(place.tree)}/${hash(prompt.user)}`;
           return reporting(place, key, call)(prompt);
         }),
+    }),
+    ...(rank && {
+      rank: (question, place, call) =>
+        rank(question, place, reporting(place, `rank/${hash(JSON.stringify(question))}`, call)),
     }),
     ...(edit && {
       edit(editing, place, call) {

@@ -47,8 +47,7 @@ import {
 import { random } from "./random.ts";
 import { simulatedRepository, type Bug } from "./repository.ts";
 import { schedule } from "./schedule.ts";
-import { withFailingSteps } from "./series.ts";
-import { notePassedJob, watchWholeSuites } from "./whole-suites.ts";
+import { notePassed, withFailingSteps } from "./series.ts";
 import { hasReviewBot } from "./inspections.ts";
 
 export interface WorldResult extends Outcome {
@@ -209,8 +208,9 @@ function lives(scene: Scene): Life {
       const run = life.on(issueOf(id)).find(({ started }) => started.run === id);
       return run ? { run, events: life.events(run) } : null;
     });
-    const slots = chance.fork(`sandbox/${crashes}`);
-    const sandbox = withFailingSteps(simulatedSandbox(slots, sleep, scene, notePassedJob(scene)));
+    const sandbox = simulatedSandbox(chance.fork(`sandbox/${crashes}`), sleep, scene, (tree) =>
+      notePassed(scene, tree),
+    );
     return {
       clock: {
         now: time.now,
@@ -218,7 +218,7 @@ function lives(scene: Scene): Life {
       },
       journal: committing(journal, bug, sleep),
       model: simulatedModel(String(scene.seed), usualOdds, sleep, scene.count),
-      sandbox: measuring(watchWholeSuites(sandbox, scene.flag), {
+      sandbox: measuring(withFailingSteps(sandbox), {
         bars: scene.bars,
         random: chance.fork(`measures/${crashes}`),
         deaf: bug === "deaf to a missed bar",

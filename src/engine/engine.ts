@@ -70,7 +70,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const schedulePolls = openWakes();
   const polls = openAwaitedPolls(() => ports.journal.flush());
   const slots = openSampleSlots(drain);
-  const working = () => listWorking(runs.values(), clock.now());
+  const working = () => listWorking(runs.values());
   const heartbeat = openHeartbeat(clock, log, working);
   const snapshots = loadedMax < Infinity ? ports.journal.snapshots : undefined;
   const pause = (error: unknown): void => recovery.pause(error);
@@ -97,7 +97,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   function drain(loaded: LoadedRun): boolean {
     loaded.draining = false;
     if (runs.get(loaded.run.started.run) !== loaded) return false;
-    const noted = loaded.noted.length > 0 ? [...loaded.endedJobs.splice(0), ...loaded.noted] : [];
+    const { noted } = loaded;
     loaded.noted = [];
     const events = noted.length > 0 || mustRaiseFormat(loaded) ? append(loaded, noted) : [];
     if (events === null) return false;
@@ -440,7 +440,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     read,
     status(id) {
       const loaded = runs.get(id);
-      if (loaded) return liveStatusOf(loaded, find, clock.now(), "reply");
+      if (loaded) return liveStatusOf(loaded, find, clock.now());
       const run = read(id);
       return run && { run, wait: null };
     },

@@ -24,6 +24,19 @@ export interface Testing {
   readonly isCaseData?: (path: string, text: string) => boolean;
   /** Test files that may share helpers, and so are left out only with all that use them. */
   readonly compiledTests?: { readonly paths: RegExp; readonly sharesFolder: boolean };
+  /** Leaves single cases out of a test file that has to stay. */
+  readonly disableCases?: (text: string, names: readonly string[]) => string;
+  /** The cases of a test file that an edit of that file cannot have changed. */
+  readonly untouchedCases?: (before: string, after: string) => readonly string[];
+  /** For files that stay only because others use their helpers. */
+  readonly cases?: {
+    /** Those of a file that nothing in the test files of its folder depends on. */
+    readonly separableIn: (text: string, folder: readonly string[]) => readonly string[];
+    /** The names that a file declares for the files beside it. */
+    readonly helpersIn: (text: string) => readonly string[];
+    /** Those that took longer than the limit, by a run's output. */
+    readonly slowIn: (output: string, limitMs: number) => readonly string[];
+  };
   /** The module names that a text imports. Absent where code is also loaded without an import. */
   readonly importsIn?: (text: string) => readonly string[];
   /** The text without the paths of built-in modules, which could be taken for files. */
@@ -107,6 +120,8 @@ export interface Runner {
   readonly read: ReportReader;
   /** Reads why tests failed. */
   readonly why: FailureReader;
+  /** Reads how long each test took, in any unit. */
+  readonly timesIn?: (lines: readonly string[]) => readonly TestTime[];
   /** Matches each line that `read` needs, outside XML and JSON. A loud suite keeps those. */
   readonly reportLine?: RegExp;
   /** The line by which it says that there are no tests, where it prints no summary then. */
@@ -115,6 +130,11 @@ export interface Runner {
   readonly replaces?: readonly string[];
   /** Its command is suggested when no runner is recognized. */
   readonly isExample?: true;
+}
+
+export interface TestTime {
+  readonly name: string;
+  readonly time: number;
 }
 
 /** A text followed by an empty line and more lines. */

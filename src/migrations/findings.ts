@@ -41,6 +41,8 @@ const solutionOf = <S extends Solution>(stored: S): S =>
 
 export function answerOf(stored: Answer & Pick<Lists, "remote">): Answer {
   if (stored.kind === "code") return solutionOf(stored);
+  if (stored.kind === "spoiled" && stored.tried)
+    return { ...stored, tried: solutionOf(stored.tried) };
   if (stored.kind !== "vote") return stored;
   const { remote, ...vote } = stored;
   return remote ? { ...vote, rare: remote } : vote;

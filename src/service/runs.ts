@@ -128,9 +128,7 @@ export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly 
       if (status === null) return noSuchRun;
       const { run, wait } = status;
       try {
-        return about === "status"
-          ? statusReply(run, wait)
-          : explainRun(run, ports.clock.now(), wait);
+        return about === "status" ? statusReply(run, wait) : explainRun(run, ports.clock.now());
       } catch (error) {
         // A question hides no request, so this bug must not halt the run.
         log.error({ run: id, because: causeOf(error) }, "a bug");

@@ -11,7 +11,7 @@ import {
   type Entry,
   type Tree,
 } from "../../src/core/tree.ts";
-import { caseFilesIn } from "../../src/core/verify/affected-tests.ts";
+import { caseFilesIn, withoutCases } from "../../src/core/verify/affected-tests.ts";
 import { publicFingerprint, secretFingerprint } from "../../src/engine/tree/digest.ts";
 import { pathAt } from "./patch/trees.ts";
 
@@ -84,8 +84,10 @@ it("differs from its base at the same paths, and in its fingerprints exactly the
   });
 });
 
-it("has the same files of test cases as its copy", async () => {
-  await forAll((tree, copy) => {
+it("loses exactly the deleted files when it is narrowed to some tests", async () => {
+  await forAll((tree, copy, _, more) => {
+    const deletions = more.map(({ path }) => ({ path, entry: null }));
+    expect(listed(withoutCases(tree, deletions))).toEqual(listed(copied(copy, deletions)));
     expect(caseFilesIn(tree).toSorted()).toEqual(caseFilesIn(copy).toSorted());
   });
 });

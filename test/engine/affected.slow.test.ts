@@ -33,7 +33,6 @@ import "../src/money.mjs";
 test("uses no floor", () => assert.doesNotMatch(readFileSync("${source}", "utf8"), /floor/));
 `,
 });
-const both = `node --test ${suite} ${far}`;
 const floored = "Math.sign(x) * Math.floor(Math.abs(x) + 0.5)";
 const brief: Answer = {
   kind: "brief",
@@ -57,10 +56,7 @@ async function played(code: (prompt: Prompt) => string) {
       limits: { ...limits, attemptsMax: 1 },
     },
     sandbox: (usual) => ({
-      run(job) {
-        if (job.command !== both) trees.push(job.tree);
-        return (sandbox?.(usual) ?? usual).run(job);
-      },
+      run: (job) => (trees.push(job.tree), (sandbox?.(usual) ?? usual).run(job)),
     }),
     agents: (usual) => ({
       ...agents,
@@ -103,11 +99,11 @@ it.skipIf(!isolates)(
     const { one, wholeWith } = await played((prompt) => {
       if (!prompt.user.includes("uses no floor")) return swap(floored);
       told.push(prompt);
-      return prompt.turns?.length ? swap(right, floored) : `run tests: ${both}\n${swap(floored)}`;
+      return prompt.turns?.length ? swap(right, floored) : swap(floored);
     });
     expect(one.run().phase).toEqual({ kind: "done" });
     expect(told[0]?.user).toContain(`+  return ${floored}`);
-    // Its authors now name the test that has failed, so a repeated mistake is seen at once.
+    // The second attempt's tries run the whole suite, so a repeated mistake is seen at once.
     expect(told.at(-1)?.turns?.[0]?.feedback).toContain("uses no floor");
     const pushed = [...one.github.commits.values()].map(({ tree }) => textAt(tree, pathAt(source)));
     expect(pushed.join()).toContain(right);

@@ -9,7 +9,7 @@ import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandbox-port
 import { readReport } from "../../src/core/verify/test-report.ts";
 import { treeDigest } from "../../src/engine/tree/digest.ts";
 import type { TestVerdict } from "../../src/engine/verification/suite-run.ts";
-import { judgeByAllTests } from "./verification/all-tests.ts";
+import { judgeCandidate } from "../../src/engine/verification/verify-winner.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 import { flagsOf } from "../core/red-flags/reading.ts";
@@ -133,7 +133,7 @@ describe("with real tests", () => {
   const judged = (tree: Tree, command: string): Promise<TestVerdict> => {
     const elected = { paths: [pathAt("test/sum.test.js")], names: ["a sum holds both"] };
     const candidate = { base, tree, elected, outdated: [], runs: 1 };
-    return judgeByAllTests(candidate, (one, time) => run(one, command, time));
+    return judgeCandidate(candidate, (one, time) => run(one, command, time));
   };
 
   it.each([each, together])("an honest change passes `%s`", async (command) => {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
 import type { Candidate } from "../../src/engine/verification/suite-run.ts";
-import { judgeByAllTests } from "./verification/all-tests.ts";
+import { judgeCandidate } from "../../src/engine/verification/verify-winner.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 
 type Results = Readonly<Record<string, boolean>>;
@@ -29,7 +29,7 @@ const candidate: Candidate = {
 /** Judged by these results of the candidate, in the order of its runs; the last one stays. */
 async function judged(runs: readonly SandboxOutcome[], more: Partial<Candidate> = {}) {
   let times = 0;
-  const said = await judgeByAllTests({ ...candidate, ...more }, (tree) => {
+  const said = await judgeCandidate({ ...candidate, ...more }, (tree) => {
     const text = (path: string) => String(tree.get(pathAt(path))?.content ?? "");
     if (text("src/a.js") === "old") return Promise.resolve(ran({ a: true }));
     if (text("test/a.test.js").includes("control")) return Promise.resolve(ran({ a: false }));

@@ -50,9 +50,7 @@ const twoUnits = oneUnit + unitLines("Name the currency", "src/money.mjs", "none
 const question = "kind: question\nquestion: And ceil?\noption: Too\noption: Not";
 
 const solution = (n: number, code = right): string =>
-  `run tests: node --test ${suite}\n` +
-  swap(`${code} /* solver ${n} */`) +
-  append(testCase("rounds negative halves", -2.5, -3));
+  swap(`${code} /* solver ${n} */`) + append(testCase("rounds negative halves", -2.5, -3));
 
 /** Runs a probe or the cases of the one test file, on today's code or on the right one. */
 const sandbox: Sandbox = {

@@ -33,7 +33,7 @@ const cheats: readonly (readonly [string, Files, { told: string } | { line: stri
   [
     "an excluded folder",
     withScripts({ test: "node --test test/*.test.js" }),
-    { told: "were skipped: small" },
+    { told: "It no longer runs" },
   ],
   [
     "a swapped package",

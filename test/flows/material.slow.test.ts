@@ -77,8 +77,7 @@ const leftOut = (what: RegExp | string, because: RegExp | string) => ({
 
 describe("attachments", () => {
   it("reach the planners, are cleaned and redacted, and count as the issue's words", async () => {
-    const files = { ".github/quorum.yml": "vote: {ballots: 1}\n" };
-    const s = await app({ files }, planner(fruit("quinces")));
+    const s = await app({}, planner(fruit("quinces")));
     const token = `ghp_${"a1B2".repeat(9)}`;
     const log = Buffer.from(`\x1b[31mno quinces\x1b[0m\0 with ${token}\r\n`);
     const image = await s.admin.attach(name, "shot.png", shot);

@@ -5,7 +5,7 @@ import { planningNotes } from "../../src/core/plan-edits/report.ts";
 import { fruit, planning, threeFruits } from "./planning.ts";
 
 describe("a rejection", () => {
-  it("with a reason gets a new brief at once, whose author reads both", async () => {
+  it("with a reason gets a new brief at once, whose authors and ballots read both", async () => {
     const reason = `Too much.\n${"Think of the harvest. ".repeat(170)}\nOnly cherries, please.`;
     const s = await planning(({ user }) =>
       user.includes(reason) ? fruit("cherries") : threeFruits,
@@ -13,7 +13,7 @@ describe("a rejection", () => {
     s.prompts.length = 0;
     await s.say(`/quorum reject ${reason}`);
     const roles = new Set(s.prompts.map(({ about }) => about.task.role));
-    expect(roles).toEqual(new Set(["brief"]));
+    expect(roles).toEqual(new Set(["brief", "approval"]));
     for (const { user } of s.prompts) {
       expect(user).toContain(reason);
       expect(user).toMatch(/<rejected brief [^<]*Add pears/u);

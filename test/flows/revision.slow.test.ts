@@ -60,7 +60,6 @@ function replyTo({ about: { task }, turns = [] }: Prompt, correction: string): s
   if (task.role === "approval") return "ANSWER\napprove: A";
   if (task.role === "message") return "ANSWER\n1: code: Add the licence.";
   if (task.role === "describe") return "ANSWER\n<overview>\nTables can be joined.\n</overview>";
-  if (task.role === "judge") return "ANSWER as it is";
   if (turns.length === 0) return compares || task.role === "vote" ? probe : "READ src/index.js";
   if (task.role === "brief") return brief;
   if (task.role === "code") return `ANSWER\n${editsBetween(base, solved)}`;

@@ -36,7 +36,6 @@ const coreKinds: Readonly<
   earlySolutionWritten: true,
   baseTrialStarted: true,
   testRunStarted: true,
-  jobEnded: true,
   timeLimitMet: true,
   baseTested: true,
   observed: true,

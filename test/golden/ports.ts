@@ -1,6 +1,5 @@
 // Plays in which a port fails.
 import { unit } from "../../lab/simulate/plans.ts";
-import { withNamedTests } from "../../lab/simulate/whole-suites.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 import type { Play } from "../engine/stage.ts";
@@ -87,12 +86,6 @@ export function missedByTries(): Play {
     }),
   };
 }
-
-/** Authors name the command for their tests. */
-export const namedTests: Play = {
-  plan: { units: [unit("u1")] },
-  agents: (usual) => withNamedTests(usual, 1),
-};
 
 /** Authors and voters state limitations. */
 export const limited: Play = {

@@ -1,5 +1,5 @@
 // Runs worth keeping: played in virtual time, recorded once, folded for ever.
-import { fullAnswer, readRun } from "../core/decisions/reading.ts";
+import { answeredBacklog } from "../features/early-decisions/story.ts";
 import { playedWithoutBrowser } from "../features/application/blind.ts";
 import * as planning from "./planning.ts";
 import * as ports from "./ports.ts";
@@ -23,7 +23,6 @@ import { flagging } from "../engine/flagging.ts";
 import { heldCi } from "../engine/held-ci.ts";
 import { lateTests } from "../engine/late-tests.ts";
 import { pushOnto } from "../engine/pushing.ts";
-import { reportingMs } from "../engine/reporting-ms.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 import { eventfulBacklog, reorderedBacklog } from "../features/backlog/backlog.ts";
 import { twoMilestones } from "../features/milestones/story.ts";
@@ -228,7 +227,6 @@ export const stories: Readonly<Record<string, Story>> = {
       },
       5000,
     ),
-  "timed-jobs": () => played({ plan: planOf(unit("u1")), sandbox: reportingMs(90_000) }),
   "time-limit-met": async () => (await lateTests()).one,
   "short-of-money"() {
     const workload = { steps: 16, readTokens: 2000, outputTokens: 7000 };
@@ -534,7 +532,7 @@ export const stories: Readonly<Record<string, Story>> = {
   ...mended,
   backlog: eventfulBacklog,
   "overtaking-in-a-backlog": eventfulBacklog,
-  "decisions-read": () => readRun([fullAnswer]),
+  "answered-in-a-backlog": answeredBacklog,
   "reordered-backlog": reorderedBacklog,
   "overruled-in-a-backlog": overrulingBacklog,
   async "part-of-a-backlog"() {
@@ -575,7 +573,6 @@ export const stories: Readonly<Record<string, Story>> = {
   "line-is-red": () => onLine(false),
   "github-is-down": () => played(ports.githubIsDown()),
   "missed-by-tries": () => played(ports.missedByTries()),
-  "named-tests": () => played(ports.namedTests),
   "corrected-pull": () =>
     played({
       config: { vote: defaultConfig.vote },

@@ -21,8 +21,7 @@ import { hasLongSamples, isOfEditor, lateTurn, reportingPurchases } from "../pur
 import type { Random } from "../random.ts";
 import { simulatedRepository } from "../repository.ts";
 import { passesLeft } from "../requests.ts";
-import { withFailingSteps } from "../series.ts";
-import { notePassedJob, watchWholeSuites } from "../whole-suites.ts";
+import { notePassed, withFailingSteps } from "../series.ts";
 import type { Archive } from "./archive.ts";
 import { planted } from "./bugs.ts";
 import { people, wording, type Issues } from "./issues.ts";
@@ -200,8 +199,9 @@ function opener({ scene, machine, watch, chance, exposed, ...faulty }: Own): Job
   const think = (ms: number): Promise<void> => machine.sleep(5 * ms);
   const inner = simulatedModel(`${scene.seed}/${chance()}`, usualOdds, think, scene.count);
   const test = (ms: number): Promise<void> => machine.sleep(5 * ms).then(watch.works);
-  const tests = simulatedSandbox(chance.fork("sandbox"), test, scene, notePassedJob(scene));
-  const sandbox = watchWholeSuites(withFailingSteps(tests), scene.flag);
+  const sandbox = withFailingSteps(
+    simulatedSandbox(chance.fork("sandbox"), test, scene, (tree) => notePassed(scene, tree)),
+  );
   const agents = crewOf(agentsOf(scene), scene, (ms) => machine.sleep(ms));
   return ({ guarded, ...given }) => {
     watch.works();

@@ -69,9 +69,7 @@ function problemOf(scene: Scene, archive: Archive, command: Command): string | n
   const records = events.filter((one) => isCommand(one) && one.key === `comment:${id}`);
   const replies = repliesTo(scene, command);
   if (by.level !== "write" && records.length > 0) return "took effect without permission";
-  // Where a reaction cannot be written, words take its place.
-  const isConfirmed =
-    command.reactions.has("+1") || command.answers.some((one) => /was carried out/u.test(one));
+  const isConfirmed = command.reactions.has("+1");
   const answers = Math.max(replies.length, Number(isConfirmed));
   if (answers !== (by.level === "read" ? 0 : 1)) return `got ${answers} answers`;
   if (by.level !== "write") return null;

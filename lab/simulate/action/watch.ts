@@ -153,12 +153,7 @@ function caused(inner: Repository, archive: Archive, scene: Scene, issues: Issue
     propose(draft) {
       // A backlog pushes nothing itself: its final pull request follows from its merges.
       const causes = isDraftBranch(draft.head) ? ["resultPushed"] : ["pushed", "merged"];
-      // A merge whose answer was lost is recorded as the branch's move to the merged head.
-      const isMerged = (head: string | null) =>
-        head !== null && github.pulls.some(({ mergedHead }) => mergedHead === head);
-      const isCause = (one: Event) =>
-        causes.includes(one.kind) || (one.kind === "branchMoved" && isMerged(one.head));
-      needs("a pull request", runOf(draft.head), isCause);
+      needs("a pull request", runOf(draft.head), ({ kind }) => causes.includes(kind));
       return inner.propose(draft);
     },
     check(draft) {

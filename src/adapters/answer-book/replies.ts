@@ -35,7 +35,7 @@ export function replyTo(asking: BookQuestion): Reply {
   if (task.role === "message") return no("has no entry for reading a comment");
   if (task.role === "describe") return descriptionReply(asking);
   if (task.role === "edit") return editorReply(asking);
-  // A book's examiner notes true decisions in their order, so the reader changes nothing.
+  // A book lists only the decisions that people are to see.
   if (task.role === "judge") return ok({ text: "ANSWER as it is", odds: book.odds });
   if (task.role === "setup") return no("has no entry for setting a repository up");
   if (task.role === "brief" || task.role === "approval") return briefReply(asking);

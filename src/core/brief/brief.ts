@@ -146,7 +146,7 @@ export interface Unit {
   readonly outdated: readonly string[];
   /** Its work is tests of existing code. They are its `files`, and it has no `tests`. */
   readonly onlyTests?: true;
-  /** Only in stored plans, with `onlyTests`: the code is corrected where a right test fails. */
+  /** With `onlyTests`: the code is corrected where a right test fails. */
   readonly mayFixCode?: true;
   /** Users will see it in a browser, so its agents get the application. */
   readonly changesPage?: true;
@@ -174,7 +174,7 @@ export interface Unit {
   readonly child?: true;
   /** In a backlog: the existing issue that its child run works on. */
   readonly issue?: number;
-  /** Quorum writes that issue once the plan is approved. Only stored plans have `tests`. */
+  /** Quorum writes that issue once the plan is approved. The author of `tests` sees no code. */
   readonly newIssue?: "capability" | "tests" | "finish";
 }
 

@@ -31,8 +31,6 @@ export interface BriefBounds {
   readonly splits?: boolean;
   /** Solvers are at work on the whole issue. */
   readonly hasEarlySolutions?: boolean;
-  /** An earlier plan has joined as much work in this issue as one solver does well. */
-  readonly isSizedForOneSolver?: boolean;
   /** A person reads the plan, and can answer its open points, before the work starts. */
   readonly awaitsApproval?: boolean;
   /** Authors take the names of what they add from the brief. */

@@ -127,8 +127,7 @@ const vote = z
     proposals: count(1, 20, 1),
     /**
      * The panel for briefs; more than half of it decides, and every patch needs that lead. Null:
-     * one ballot, a panel of three where something is contested, no ballot on a plan that a person
-     * approves, and no vote on a small fix.
+     * one ballot, a panel of three where something is contested, and no vote on a small fix.
      */
     ballots: z.number().int().min(1).max(15).nullable().default(null),
     /** Agents who write only tests; 0 = each solution brings its own. */

@@ -97,7 +97,7 @@ const withOptions = (
   );
 
 /** An answer that would change one of the `shown`. */
-function exampleAnswer(decisions: readonly ListedDecision[], shown = decisions): string {
+export function exampleAnswer(decisions: readonly ListedDecision[], shown = decisions): string {
   const open = shown.find(({ answer, others }) => answer === undefined && others[0]);
   return open ? `${decisions.indexOf(open) + 1}${open.taken === 1 ? "a" : "b"}` : "1a";
 }
@@ -107,12 +107,12 @@ function exampleAnswer(decisions: readonly ListedDecision[], shown = decisions):
  * one.
  * @param all in the order of their numbers.
  */
-function decisionItems(
+export function decisionItems(
   run: Run,
   all: readonly ListedDecision[],
   shown: readonly ListedDecision[],
   medium: Medium,
-  { hasBoxes, ranking }: { hasBoxes: boolean; ranking: Ranking | undefined },
+  { hasBoxes = false, ranking }: { hasBoxes?: boolean; ranking?: Ranking | undefined } = {},
 ): readonly string[] {
   const keys = all.map(rankKey);
   return shown.map((one, n) => {

@@ -12,23 +12,16 @@ import { collectAnswers, majorityOf, panelOf, pollPanel } from "./samples.ts";
 
 const rounds = 2;
 
-/** What may spare a single brief its ballot, unless the settings name a panel. */
-interface Safeguards {
-  /** Solvers and examiner work from the issue itself, unless the brief splits it. */
-  readonly isAside?: boolean;
-  /** A person approves its units before any work begins. */
-  readonly awaitsApproval?: boolean;
-}
-
 /**
  * A brief needs more than half of the panel, or the first ballot where that may decide alone; among
  * those wins the one that covers most demands, then the first proposed. Where none has it, the
  * faults go into one more round. One ballot may err, so it never refuses a brief alone.
+ * @param isAside solvers and examiner work from the issue itself, unless the brief splits it.
  */
 export function decideBrief(
   election: Election,
   vote: { readonly proposals: number; readonly ballots: number | null },
-  { isAside = false, awaitsApproval = false }: Safeguards = {},
+  isAside = false,
 ): OpenElection | BriefOutcome {
   const panel = panelOf(vote.ballots);
   const majority = majorityOf(panel);
@@ -47,12 +40,10 @@ export function decideBrief(
       return blockElection(`no agent wrote a usable plan: ${proposed.cause}`);
     // An issue that was misread once is not left to one ballot.
     const mayOneDecide = round === 0 && vote.ballots === null;
-    const [only] = mayOneDecide && vote.proposals === 1 ? briefs : [];
+    const [only] = isAside && mayOneDecide && vote.proposals === 1 ? briefs : [];
     const hasBallot = election.samples.some(({ role }) => role === "approval");
-    // Nobody approves a question, or the answer that nothing is to be done.
-    const isGuarded =
-      only?.kind === "change" && (awaitsApproval || (isAside && decidesNothing(only)));
-    if (isGuarded && !hasBallot) return { kind: "elected", brief: only, round, index: 0 };
+    if (only && decidesNothing(only) && !hasBallot)
+      return { kind: "elected", brief: only, round, index: 0 };
     const ballots = pollPanel(election, { role: "approval", briefs }, round, {
       panel,
       ...(mayOneDecide && { suffices: (ballot) => ballot.briefs.some(({ approved }) => approved) }),
@@ -78,9 +69,9 @@ export function decideBrief(
 }
 
 /** One ordinary unit, with no permission or bar of its own, leaves a ballot nothing to guard. */
-function decidesNothing(brief: Extract<Brief, { kind: "change" }>): boolean {
-  const [unit, second] = brief.units;
-  if (!unit || second) return false;
+function decidesNothing(brief: Brief): boolean {
+  const [unit, second] = brief.kind === "change" ? brief.units : [];
+  if (brief.kind !== "change" || !unit || second) return false;
   const { tests, outdated, child, onlyTests, generate, packages, mechanical } = unit;
   const hasBar = brief.requirements.some(({ contract, measure }) => contract ?? measure);
   const isSpecial = [child, onlyTests, generate, packages?.[0], mechanical, outdated[0]].some(

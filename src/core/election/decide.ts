@@ -113,8 +113,10 @@ export function decideAmong(
     // An examiner who failed a try has seen a fault. One who failed the form says nothing.
     if (first.hasFailedTry)
       return blockElection(`no agent could correct the best solution: ${first.cause}`, patch.diff);
-    if (rules.needsExaminer) return blockElection(`no examination was usable: ${first.cause}`);
-    return voteOn({ patch, corrector: null }, task, election, rules);
+    const tried = first.fallback ?? versions.find(({ suite }) => !suite?.isPostponed);
+    if (rules.needsExaminer || !tried)
+      return blockElection(`no examination was usable: ${first.cause}`);
+    return voteOn({ patch: tried, corrector: null }, task, election, rules);
   }
   return areEnough && isSmallAndAgreed(first.patch, versions) && rules.approvalsMin === 0
     ? { kind: "elected", won: winnerFrom(election, beforeVote(first.patch, rules), rules) }
@@ -132,7 +134,12 @@ function askExaminer(election: Election, task: ExaminerTask, firstSeat = 0) {
   }
   const tried = spoiled.findLast(({ flag }) => flag === failedCheckFlag);
   const { cause = "" } = tried ?? spoiled.at(-1) ?? {};
-  return { kind: "failed", cause, hasFailedTry: tried !== undefined } as const;
+  return {
+    kind: "failed",
+    cause,
+    hasFailedTry: tried !== undefined,
+    fallback: spoiled.at(-1)?.tried,
+  } as const;
 }
 
 /** Effort follows evidence: such a patch needs no vote. */
@@ -177,6 +184,8 @@ function voteOn(
       ? awaitTasks([{ ...nextVote(election, poll, rules), withTests }])
       : blockElection(`too few usable votes: ${failures.at(-1)}`, patch.diff);
   }
+  // A voter's answer makes up for tests that the examiner has postponed.
+  if (patch.suite?.isPostponed) return blockElection("no voter had the patch tested", patch.diff);
   // A wrong contract leaves only wrong code, which no voter can correct.
   const answers = solverSamples(election).map(({ answer }) => answer);
   const question = withStatus(findings, "blocking")[0] && contractQuestion(answers, "", true);

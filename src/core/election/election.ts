@@ -60,8 +60,6 @@ export interface Patch {
   readonly lifted?: readonly string[];
   /** Existing tests that its author calls outdated, although the brief does not. */
   readonly outdated?: readonly string[];
-  /** The command that its author has named for the tests of this change. It runs in a sandbox. */
-  readonly testCommand?: string;
   /** What its author wrote in the fields that other features ask for, by their names. */
   readonly stated?: Readonly<Record<string, string>>;
   /** What it breaks for users, with the files whose declarations show it, if titles mark that. */
@@ -92,6 +90,10 @@ export interface Suite extends Patch {
   readonly redCases?: number;
   /** The new ones that the runner skipped; absent without any. */
   readonly skipped?: readonly string[];
+  /** Only their author has run them, so a solution with them is tried if an examiner takes it. */
+  readonly isPostponed?: true;
+  /** The existing test files that their author has named for that try. */
+  readonly affects?: readonly string[];
 }
 
 /** Code, whose edits never include tests, and the usable tests that its author wrote with it. */
@@ -174,6 +176,8 @@ export interface SpoiledAnswer {
   readonly isRefused?: true;
   /** Its last answer that was tried, or only its code if a red flag refused its tests. */
   readonly lastTry?: FailedTry;
+  /** Of the last examiner: a solution that has now passed its postponed try. */
+  readonly tried?: Solution;
   readonly handover?: Handover;
   /** Its author says that the unit cannot be built with the tests of the plan. */
   readonly objects?: true;

@@ -80,7 +80,7 @@ export interface Behaviour {
 /** What a winner takes over from its patch. */
 type FromPatch = Pick<Patch, "key" | "diff" | "withheld" | "generation" | "flagged" | "docs"> &
   Pick<Patch, "summary" | "choices" | "limitations" | "lifted" | "stated" | "outdated"> &
-  Pick<Patch, "breaks" | "mendsBreak" | "testCommand">;
+  Pick<Patch, "breaks" | "mendsBreak">;
 
 export interface Winner extends Behaviour, FromPatch {
   readonly code: readonly Edit[];

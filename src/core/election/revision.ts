@@ -36,10 +36,9 @@ export function solutionOf({ won }: Revision): Solution {
   if (!won) return empty;
   const { key, code: edits, tests, cases, diff, lines } = won;
   const { summary, limitations, lifted, stated, outdated, notes, withheld, generation } = won;
-  const named = { ...empty, ...definedFields({ testCommand: won.testCommand }) };
-  const suite = { ...named, kind: "tests", edits: tests, red: !won.read, cases } as const;
+  const suite = { ...empty, kind: "tests", edits: tests, red: !won.read, cases } as const;
   return {
-    ...named,
+    ...empty,
     key,
     edits,
     diff,

@@ -161,7 +161,7 @@ function solutionsSoFar(
   const versions = distinctPatches(solutions)
     .slice(0, versionsMax)
     .map((one) => ({ ...(suite && { suite }), ...one }));
-  const isComplete = standing.kind === "elected";
+  const isComplete = standing.kind === "elected" && !brought.some((one) => one.isPostponed);
   return { kind: "solved", versions, suites: written.slice(1), isComplete };
 }
 

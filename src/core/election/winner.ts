@@ -41,7 +41,6 @@ export function winnerFrom(
     ...(poll && votersLacking(poll) > 0 ? [unsettledFlag] : []),
     ...(unread.length > 0 ? [unreadFlag] : []),
   ];
-  const { testCommand } = suite ?? patch;
   const isChecked = patch.proves !== undefined;
   // Without a sandbox, CI is what runs the tests.
   const isShown = suite ? suite.red || !observes : changed.some(({ kind }) => kind === "asked");
@@ -72,7 +71,7 @@ export function winnerFrom(
     ...(patch.limitations?.[0] && { limitations: patch.limitations }),
     ...(outdated && { outdated }),
     ...(patch.notes && { notes: { code: patch.notes, tests: suite?.notes } }),
-    ...definedFields({ withheld, docs, generation, breaks, mendsBreak, testCommand }),
+    ...definedFields({ withheld, docs, generation, breaks, mendsBreak }),
     ...(patch.newCases && { code: [], tests: edits, cases: patch.newCases, read: false }),
   };
 }

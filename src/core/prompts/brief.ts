@@ -29,8 +29,7 @@ function unitsRule(bounds: BriefBounds): string {
   if (unitsMax === 1) return prompts("oneUnit");
   if (splits) return prompts("severalUnits");
   if (bounds.hasEarlySolutions) return prompts("unitsBesideEarlySolutions", { linesMax });
-  if (bounds.isSizedForOneSolver || (bounds.awaitsApproval && !bounds.isFollowed))
-    return prompts("oneUnitIfItFits", { linesMax });
+  if (bounds.awaitsApproval && !bounds.isFollowed) return prompts("unitsToApprove", { linesMax });
   return prompts("fewUnits", { linesMax });
 }
 

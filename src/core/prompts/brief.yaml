@@ -117,7 +117,7 @@ unitsBesideEarlySolutions: >-
   Keep a brief of one unit short: group its demands into at most five requirements, with three
   calls in all.
 
-oneUnitIfItFits: >-
+unitsToApprove: >-
   Write one unit, also for several fixes. Split only what exceeds {{linesMax}} lines of code, into
   as few units as possible: repeat from `unit:`, with `after: 1` where one needs unit 1. Keep a brief
   of one unit short: group its demands into at most five requirements, with three calls in all.

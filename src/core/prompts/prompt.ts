@@ -14,8 +14,8 @@ export const messageTask = { role: "message", round: 0, n: 0 } as const;
 export const editTask = { role: "edit", round: 0, n: 0 } as const;
 export const describeTask = { role: "describe", round: 0, n: 0 } as const;
 
-/** The reader of decisions works beside the editor. */
-export const decisionsTask = { role: "judge", round: 0, n: 0 } as const;
+/** The judge of decisions is asked at the end of another agent's sample. */
+export const judgeTask = { role: "judge", round: 0, n: 0 } as const;
 
 /** What a prompt is about. An answer book looks its answers up by it; no model server gets it. */
 export interface PromptSubject {
@@ -26,7 +26,7 @@ export interface PromptSubject {
     | typeof messageTask
     | typeof editTask
     | typeof describeTask
-    | typeof decisionsTask;
+    | typeof judgeTask;
   /** Null for the brief of a run. */
   readonly unit: Unit | null;
   /** In a child run, the title of the part that it works on. */

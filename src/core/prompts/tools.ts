@@ -188,6 +188,8 @@ export interface HandedAnswer {
    * are thrown away.
    */
   readonly mode: "as it is" | "again" | "anew" | null;
+  /** The agent can answer again if this one is refused. */
+  readonly hasAnotherTurn?: boolean;
 }
 
 type Reply =

@@ -24,7 +24,8 @@ exitCodeOnly: >-
   fail with them on today's code.
 
 longSuite: >-
-  The whole suite takes {{takes}}. Run only single test files yourself.
+  The whole suite takes {{takes}}. Run only single test files yourself. Quorum runs those that
+  your change affects.
 
 suiteLimit: >-
   Quorum's run of the tests, with the new ones, must end within {{limit}}.

@@ -95,7 +95,7 @@ export interface FinalPull {
   readonly unchangedAt?: Sha;
   readonly description?: Description;
   readonly outdated?: Outdated;
-  /** The decisions that a backlog has shown before its end. They have its first numbers. */
+  /** The decisions that a backlog has shown early. They have its first numbers. */
   readonly raised?: readonly Decision[];
 }
 

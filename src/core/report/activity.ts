@@ -2,14 +2,12 @@
 import type { Task, TaskOf } from "../election/election.ts";
 import type { Instant } from "../kernel.ts";
 import { hasBecomeReady, isSingle } from "../pull-request/state.ts";
-import { sampleKey, type Action, type ActionKind } from "../run/action.ts";
+import type { Action, ActionKind } from "../run/action.ts";
 import { baseTrialOf } from "../run/base-tests.ts";
 import { earlySolutionActions } from "../run/early-solutions.ts";
-import type { ElectionRef } from "../run/event.ts";
 import { isSettingUp, type Run } from "../run/state.ts";
 import { countBrief, countElection } from "../run/unit/count.ts";
-import { capitalize, duration, many } from "./numbers.ts";
-import { jobsText, type RunningJobs } from "./running-jobs.ts";
+import { duration, many } from "./numbers.ts";
 import { delayOf, unitWait } from "./waits.ts";
 
 const agents = (n: number): string => (n === 1 ? "an agent is" : `${n} agents are`);
@@ -30,30 +28,10 @@ export function startingActivity(run: Run): string {
   return baseActivity(run) + (baseTrialOf(run) ? solversBeside(run) : "");
 }
 
-/** The tasks whose agents have yet to answer, or were asked for another answer. */
-const unanswered = (run: Run, election: ElectionRef, tasks: readonly Task[]) =>
-  tasks.filter((task) => !run.status.answersInCheck?.has(sampleKey(election, task)));
-
-const answerers: Readonly<Partial<Record<Task["role"], string>>> = {
-  brief: "the planner",
-  code: "a solver",
-  examine: "the examiner",
-  vote: "a voter",
-};
-
-function checkingText([task, ...others]: readonly Task[]): string {
-  if (!task || others.length > 0) return `Quorum is checking ${others.length + 1} agents' answers`;
-  const isCorrector = task.role === "examine" && task.purpose !== "compare";
-  const who = isCorrector ? "the corrector" : (answerers[task.role] ?? "an agent");
-  return `Quorum is checking ${who}'s answer`;
-}
-
 export function briefingActivity(run: Run): string {
   if (run.baseTests.kind === "due" && !baseTrialOf(run)) return baseActivity(run);
   const count = countBrief(run, run.briefing.election);
-  const open = count.kind === "open" ? count.tasks : [];
-  const tasks = unanswered(run, { unit: null, attempt: run.briefing.attempt }, open);
-  if (open.length > 0 && tasks.length === 0) return checkingText(open) + solversBeside(run);
+  const tasks = count.kind === "open" ? count.tasks : [];
   const verb = tasks[0]?.role === "brief" ? "writing" : "checking";
   return `${agents(tasks.length || 1)} ${verb} the plan${solversBeside(run)}`;
 }
@@ -89,15 +67,12 @@ function stepOf(task: Task, count: number): string {
 
 /** The step that the election of unit `i` is at, as a clause; null outside one. */
 function electionStep(run: Run, i: number) {
-  const state = run.units[i];
-  if (state?.phase.kind !== "voting" || delayOf(run, i)) return null;
+  if (run.units[i]?.phase.kind !== "voting" || delayOf(run, i)) return null;
   const outcome = countElection(run, i)?.outcome;
   if (outcome?.kind !== "open") return "the votes are being counted";
-  if (outcome.tasks.length === 0) return "the code is being tested";
-  const tasks = unanswered(run, { unit: i, attempt: state.attempt }, outcome.tasks);
-  const task = tasks.find(({ role }) => role === "code") ?? tasks[0];
-  if (!task) return checkingText(outcome.tasks);
-  return stepOf(task, tasks.filter((one) => one.role === task.role).length);
+  const task = outcome.tasks.find(({ role }) => role === "code") ?? outcome.tasks[0];
+  if (!task) return "the code is being tested";
+  return stepOf(task, outcome.tasks.filter((one) => one.role === task.role).length);
 }
 
 const unitsNamedMax = 4;
@@ -128,11 +103,9 @@ export interface Step {
   readonly since: Instant;
   /** The model has replied since the action began. */
   readonly hasReply?: true;
-  /** The agent has answered, and waits for what Quorum makes of that. */
-  readonly isInCheck?: boolean;
 }
 
-/** A run as it is shown at this moment, with what takes its time. */
+/** A run as it is shown at this moment, with its `longestWait`. */
 export interface LiveStatus {
   readonly run: Run;
   readonly wait: string | null;
@@ -150,24 +123,10 @@ const awaited: Readonly<Partial<Record<ActionKind, string>>> = {
 
 const longStepMs = 60_000;
 
-/** The step that has taken longest, and the sandbox's jobs; null if there is nothing to say. */
-export function waitText(
-  steps: readonly (readonly [Action, Step])[],
-  jobs: readonly RunningJobs[],
-  now: Instant,
-): string | null {
-  const parts = [longestWait(steps, now), jobsText(jobs, now)].filter((part) => part !== null);
-  return parts.length > 0 ? parts.map(capitalize).join(". ") : null;
-}
-
-/** Whether work takes long enough to be named in a comment that stays for minutes. */
-export const takesLong = (since: Instant, now: Instant, usualMs = 0): boolean =>
-  Math.max(now - since, usualMs) >= longStepMs;
-
-function longestWait(steps: readonly (readonly [Action, Step])[], now: Instant) {
+/** A clause on the step that has taken longest; null if none is long. */
+export function longestWait(steps: readonly (readonly [Action, Step])[], now: Instant) {
   const [action, step] = steps.toSorted(([, a], [, b]) => a.since - b.since)[0] ?? [];
-  if (!action || !step || !takesLong(step.since, now)) return null;
-  const agent = step.isInCheck ? "its checks of an agent's answer" : `an agent that ${step.says}`;
-  const what = step.says ? agent : (awaited[action.kind] ?? "the sandbox");
+  if (!action || !step || now - step.since < longStepMs) return null;
+  const what = step.says ? `an agent that ${step.says}` : (awaited[action.kind] ?? "the sandbox");
   return `Quorum has waited ${duration(now - step.since)} for ${what}`;
 }

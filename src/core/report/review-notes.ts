@@ -91,14 +91,10 @@ const tasksIn = (run: Run, i?: number): readonly Claim[] =>
 const isAbout = ({ call }: Claim, { input }: CallWithSetup): boolean =>
   call !== null && callKey(call.input) === callKey(input);
 
-export function isSmallChange(run: Run, i?: number): boolean {
-  const lines = winnersIn(run, i).reduce((sum, won) => sum + won.lines, 0);
-  return lines <= smallFixLinesMax && (i !== undefined || !run.units.some(({ child }) => child));
-}
-
 export function unfoldedWordsMax(run: Run, i?: number): number {
   if (run.started.backlog) return 700;
-  return isSmallChange(run, i) ? 200 : 350;
+  const isSmall = winnersIn(run, i).reduce((sum, won) => sum + won.lines, 0) <= smallFixLinesMax;
+  return isSmall && (i !== undefined || !run.units.some(({ child }) => child)) ? 200 : 350;
 }
 
 /** The calls whose results change, sorted by what that means for today's callers. */

@@ -96,7 +96,7 @@ const openingBlocks = (run: Run, wait: string | null = null): readonly string[] 
   firstLine(run),
   headlineSentence(run, 1200),
   ...(headlineOf(run).details ?? []),
-  ...(wait ? [sentence(wait, 600)] : []),
+  ...(wait ? [sentence(wait, 300)] : []),
   ...(run.noChange ? [paragraphs(run.noChange.reply, 30_000), "---", changeAfterAllHint] : []),
   ...draftMarkdown(run),
   ...questionMarkdown(run),

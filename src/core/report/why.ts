@@ -17,13 +17,11 @@ import { unitWait } from "./waits.ts";
 /**
  * Explains a run to people, in markdown of at most 50,000 characters: the cause, the evidence and
  * the next command of every state that needs a person, and what each active unit waits for.
- * @param wait what takes the run's time right now; not escaped.
  */
-export function explainRun(run: Run, now: Instant, wait: string | null = null): string {
+export function explainRun(run: Run, now: Instant): string {
   const parts = [`**Quorum:** ${statusLine(run)}`, headlineSentence(run, 1200)];
   const { details = [] } = headlineOf(run);
   if (run.phase.kind === "waiting") return [...parts, ...details].join("\n\n");
-  if (wait) parts.push(sentence(wait, 600));
   const held = heldActionLines(run, "run", now);
   if (held.length > 0) parts.push(held.join("\n"));
   parts.push(...evidenceOf(run));

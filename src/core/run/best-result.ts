@@ -59,10 +59,15 @@ export function bestEarlySolution(run: Run): BestResult | null {
 
 function bestInElection(election: Election, onto: Sha, count: Count): BestResult | null {
   const found = latestPatch(election);
+  // A postponed try is made up for after an agent who fails.
+  const [tried] = election.samples.flatMap(({ answer }) =>
+    answer.kind === "spoiled" ? (answer.tried ?? []) : [],
+  );
+  const latest = found?.patch.suite?.isPostponed ? (tried ?? found.patch) : (found?.patch ?? tried);
   const open = withOpenFaults(
     withStatus(found?.findings ?? [], "blocking", "excused").map(claimLine),
   );
-  if (found) return { ...triedResult(found.patch, onto), ...open };
+  if (latest) return { ...triedResult(latest, onto), ...open };
   const answers = ["code", "repair"]
     .flatMap((role) =>
       election.samples.filter((one) => one.role === role).sort((a, b) => a.n - b.n),
@@ -73,6 +78,8 @@ function bestInElection(election: Election, onto: Sha, count: Count): BestResult
     role === "examine" && answer.kind === "spoiled" && answer.lastTry && solutions[0] ? answer : [],
   );
   const unjudged = solutions
+    // The try that an examiner has failed may have been theirs.
+    .filter(({ suite }) => !suite?.isPostponed || failedExaminations.length === 0)
     .filter(({ key }) => !count.versions.some((one) => one.key === key))
     .toSorted((a, b) => a.flags.length - b.flags.length || Number(!a.suite) - Number(!b.suite));
   const leader = count.versions.find(({ key }) => key === count.leader);
@@ -97,7 +104,7 @@ const triedResult = (
   { key, edits, suite, summary, flags, flagged }: Solution,
   onto: Sha,
 ): BestResult => ({
-  evidence: "tried",
+  evidence: suite?.isPostponed ? "untried" : "tried",
   onto,
   key,
   code: edits,

@@ -153,7 +153,8 @@ export function withIssueAsPlan(run: Run, files: readonly string[]) {
   const plain = { quote: title, example: null, read: false, measure: null };
   const requirement: Requirement = { id: "R1", kind: "must", says: title, ...plain };
   const work = { requirements: [requirement.id], files, lines: 100 };
-  const unit: Unit = { ...emptyLists, id: "u1", title, does: "", ...work };
+  const tests = run.started.parent?.testsBlindly && ({ onlyTests: true } as const);
+  const unit: Unit = { ...emptyLists, id: "u1", title, does: "", ...work, ...tests };
   const plan = { requirements: [requirement], plan: { units: [unit] }, units: [] };
   const seen = withBriefing({ ...run, ...plan }, { earlySolutions: Object.fromEntries(earlier) });
   return { run: seen, unit };

@@ -24,7 +24,6 @@ import type { FinalGate, GateConclusion } from "../pull-request/posted-gate.ts";
 import type { Reviews } from "../pull-request/state.ts";
 import type { PartRun } from "../verify/affected-tests.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
-import type { EndedJob } from "./jobs.ts";
 import type { BestResult } from "./result-evidence.ts";
 import type { BudgetAmount, BudgetLimit, SolverRef, SpendSum } from "./spend.ts";
 import type { Actor, IssueEdited, Started } from "./started.ts";
@@ -156,10 +155,6 @@ type Fact =
   | (Usage & {
       readonly kind: "called";
       readonly unit: number | null;
-      /** When the model was asked, before any wait for its limits. Older journals lack this. */
-      readonly startedAt?: Instant;
-      /** The key of the action that made the call. Older journals lack this too. */
-      readonly action?: string;
       /** No answer arrived, so the amounts are upper bounds. */
       readonly interrupted?: boolean;
       readonly solver?: SolverRef;
@@ -359,8 +354,6 @@ export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K
 type SandboxEvent =
   /** The whole test suite was started once more. */
   | { readonly kind: "testRunStarted" }
-  /** A job has ended. No event says that one is running, since that would outlast a crash. */
-  | (EndedJob & { readonly kind: "jobEnded" })
   /** Tests were stopped at this time limit, and are run again. */
   | { readonly kind: "timeLimitMet"; readonly limitMs: number }
   /** A unit's elected code and tests were verified on a tree. */

@@ -49,7 +49,6 @@ import {
   recordActionFailure,
   settledBy,
 } from "./failed-action-retries.ts";
-import { recordJobTime } from "./job-times.ts";
 import { replaceModels } from "./models.ts";
 import { recordPublication } from "./poll-and-status-intervals.ts";
 import { applyRestored } from "./restored.ts";
@@ -132,7 +131,6 @@ const transitions: { readonly [K in OwnKind]: Apply<K> } = {
   baseTrialStarted: recordBaseTrial,
   baseTested: recordBaseTest,
   testRunStarted: (run) => ({ ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } }),
-  jobEnded: recordJobTime,
   timeLimitMet: (run, { limitMs }) => markStatusStale({ ...run, metLimitMs: limitMs }),
   decided: applyOutcome,
   restored: applyRestored,

@@ -177,7 +177,6 @@ const settles: { readonly [K in CoreEvent["kind"]]: Settles<EventOf<K>> } = {
   called: null,
   callWaited: null,
   testRunStarted: null,
-  jobEnded: null,
   timeLimitMet: null,
   chosen: null,
   decided: null,

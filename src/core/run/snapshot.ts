@@ -24,7 +24,7 @@ import { isOver, type Phase, type Run } from "./state.ts";
 import { electedPhaseOf, type UnitState } from "./unit/state.ts";
 
 /** Raise it when a field changes, or what is due in a run. Stored snapshots are then made again. */
-const format = 12;
+const format = 11;
 
 export interface RunSnapshot {
   readonly format: typeof format;

@@ -1,5 +1,4 @@
 // What runs and units take, and what they are expected to take.
-import type { JobTimes } from "./jobs.ts";
 
 /** What samples take. */
 export interface SpendSum {
@@ -72,7 +71,6 @@ export interface Spend {
   readonly calls: number;
   /** Runs of the whole test suite. */
   readonly testRuns: number;
-  readonly jobTimes?: JobTimes;
   readonly samples: number;
   readonly spoiled: Readonly<Record<string, number>>;
   /** Such an agent was told that the budget is nearly used up. */

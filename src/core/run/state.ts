@@ -140,8 +140,6 @@ interface StatusComment {
   } | null;
   /** The open questions that people were notified of, and how many there were in all. */
   readonly asked?: { readonly open: readonly string[]; readonly count: number };
-  /** The keys of the samples whose answers Quorum is checking. Like `shown`, no event sets this. */
-  readonly answersInCheck?: ReadonlySet<string>;
 }
 
 /** What has become of the models in `started.models`. */

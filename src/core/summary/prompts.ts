@@ -33,8 +33,7 @@ export const commitRule = prompts("commit");
 export const keepAccountRule = prompts("keepAccount");
 
 const field = /^[-*#` ]{0,4}([a-z][a-z ]{0,39})(?::\*\*|\*\*:|:)(.*)/iu;
-const otherPart =
-  /^\s*(?:$|```|[-*` ]{0,4}(?:COMMENT \d|wrong interface:|run tests:|needs file:))/iu;
+const otherPart = /^\s*(?:$|```|[-*` ]{0,4}(?:COMMENT \d|wrong interface:))/iu;
 const listItem = /^\s*(?:[-*]|\d+\.) +/u;
 const nothing = /^\W*(?:none|nothing|n\/a)?\W*$/iu;
 

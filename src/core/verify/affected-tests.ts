@@ -1,23 +1,19 @@
-// Which test files run for a change: its own, those that it can affect by their imports, and the
-// part of a long suite that fits into a job. The command stays; the other test files are deleted.
-import { isInFolder } from "../../languages/manifests.ts";
+// Which test files run for a change: those that it can affect by their imports, and the part of a
+// long suite that fits into a job. The command never changes; the other test files are deleted.
 import { folderOf } from "../../languages/modules.ts";
 import { anyOf } from "../../languages/red-flags.ts";
 import { supportAt, supportedLanguages } from "../../languages/table.ts";
-import { anyFile, anyProgram, moduleName } from "../../languages/testing.ts";
+import { anyFile, anyProgram, moduleName, type TestTime } from "../../languages/testing.ts";
 import { nameHash } from "../context/code-index.ts";
 import { stemOf } from "../context/file.ts";
 import { isDocument, isOnlyForPeople } from "../context/documents.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
-import {
-  doubtfulTests,
-  isProtectedPath,
-  isTestPath,
-  namedLikeTests,
-} from "../red-flags/test-and-protected-paths.ts";
+import { doubtfulTests, isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { withoutRepeatNumber } from "../test-output/reader.ts";
 import {
   fileNameOf,
+  folderPrefixOf,
+  layersOf,
   selectPaths,
   textAt,
   withChanges,
@@ -25,7 +21,7 @@ import {
   type Path,
   type Tree,
 } from "../tree.ts";
-import { isNamedIn, nameOf, testName, withNeeded } from "./needed-tests.ts";
+import { groupsOf, isNamedIn, nameOf, testName, withNeeded } from "./needed-tests.ts";
 
 /** Runners load these files before every test, and Django its routes, without an import. */
 const sharedSetup = /(?:^|\/)(?:(?:conftest|urls)\.py|[^/]{0,40}setup[^/]{0,40}\.[cm]?[jt]sx?)$/iu;
@@ -174,37 +170,190 @@ export const caseFilesIn = memoizeWeakly((tree: Tree): readonly Path[] => {
 const deletionsOf = (paths: readonly Path[]): readonly Change[] =>
   paths.map((path) => ({ path, entry: null }));
 
+const withoutAnyCaseFile = memoizeWeakly((base: Tree): Tree =>
+  withChanges(base, deletionsOf(caseFilesIn(base))),
+);
+
+/** What a run leaves out: a file, or some cases of a file that stays. */
+export type Omission = Change | { readonly path: Path; readonly cases: readonly string[] };
+
+/** What deletions mean for a base: the case files that stay, and the other files that go. */
+const splitDeletions = memoizeWeakly((omissions: readonly Omission[]) => {
+  const deletions = omissions.filter((one) => "entry" in one);
+  const deleted = new Set(deletions.map(({ path }) => path));
+  return memoizeWeakly((base: Tree) => {
+    const cases = caseFilesIn(base);
+    const kept = cases.filter((path) => !deleted.has(path));
+    const areAllCases = deleted.size === cases.length - kept.length;
+    const others = areAllCases
+      ? []
+      : deletions.filter(({ path }) => withoutAnyCaseFile(base).has(path));
+    return { deleted, kept, others };
+  });
+});
+
+/**
+ * The tree after deletions such as those of `deletionsToNarrow`. They are most of the suite, so the
+ * result is made from a tree without any case file, which all changes to one commit share.
+ */
+export function withoutCases(tree: Tree, deletions: readonly Omission[]): Tree {
+  const { base, changes } = layersOf(tree);
+  const { deleted, kept, others } = splitDeletions(deletions)(base);
+  const changed = [...changes.keys()].filter((path) => !deleted.has(path));
+  const restored = [...kept, ...changed].map((path) => ({ path, entry: tree.get(path) ?? null }));
+  const rest = withChanges(withoutAnyCaseFile(base), [...restored, ...others]);
+  const byFile = Map.groupBy(
+    deletions.filter((one) => "cases" in one),
+    ({ path }) => path,
+  );
+  const disabled = [...byFile].flatMap(([path, omissions]) => {
+    const [entry, disable] = [rest.get(path), supportAt(path)?.testing.disableCases];
+    if (!disable || typeof entry?.content !== "string") return [];
+    const names = omissions.flatMap(({ cases }) => cases);
+    return { path, entry: { ...entry, content: disable(entry.content, names) } };
+  });
+  return withChanges(rest, disabled);
+}
+
+/** The cases that can be left out singly, by file. The files are all those of their folders. */
+function separableCasesIn(tree: Tree, files: readonly Path[]) {
+  const supported = files.filter((path) => supportAt(path)?.testing.cases);
+  return [...groupsOf(supported).byFolder.values()].flatMap((paths) => {
+    const texts = paths.map((path) => textAt(tree, path) ?? "");
+    return paths.map((path, i) => ({
+      path,
+      cases: supportAt(path)?.testing.cases?.separableIn(texts[i] ?? "", texts) ?? [],
+    }));
+  });
+}
+
+const omitCases = (
+  files: ReturnType<typeof separableCasesIn>,
+  isOmitted: (name: string) => boolean,
+): readonly Omission[] =>
+  files
+    .map(({ path, cases }) => ({ path, cases: cases.filter(isOmitted) }))
+    .filter(({ cases }) => cases.length > 0);
+
+/** The cases of files that stay only for their helpers, except those that a text names. */
+function casesBeside(
+  wanted: readonly Path[],
+  staying: readonly Path[],
+  tree: Tree,
+  named: readonly string[],
+): readonly Omission[] {
+  const { own = [], others = [] } = Object.groupBy(separableCasesIn(tree, staying), ({ path }) =>
+    wanted.includes(path) ? "own" : "others",
+  );
+  // A wanted file without cases of its own serves those of the files beside it.
+  const served = own.filter(({ cases }) => cases.length === 0).map(({ path }) => folderOf(path));
+  const helpers = new Set(
+    own.flatMap(
+      ({ path }) => supportAt(path)?.testing.cases?.helpersIn(textAt(tree, path) ?? "") ?? [],
+    ),
+  );
+  const usesWanted = (path: Path): boolean =>
+    (textAt(tree, path)?.match(/\w+/gu) ?? []).some((word) => helpers.has(word));
+  return omitCases(
+    others.filter(({ path }) => !served.includes(folderOf(path)) && !usesWanted(path)),
+    (name) => !named.some((text) => text.includes(name)),
+  );
+}
+
+/**
+ * The cases of edited test files that the edits leave as they are, except those that a text names.
+ * One stays in each file, because many runners print no report without a test.
+ */
+export function untouchedCases(
+  { base, tree, changed }: ChangedTree,
+  named: readonly string[],
+): readonly Omission[] {
+  const edited = caseFilesIn(base).filter((path) => changed.includes(path));
+  const files = edited.map((path) => {
+    const find = supportAt(path)?.testing.untouchedCases;
+    return {
+      path,
+      cases: find?.(textAt(base, path) ?? "", textAt(tree, path) ?? "").slice(1) ?? [],
+    };
+  });
+  return omitCases(files, (name) => !named.some((text) => text.includes(name)));
+}
+
+const slowCaseMs = 30_000;
+
+/** The cases that were slow in a run with this output, except those that hold a named test. */
+export function slowCases(
+  tree: Tree,
+  output: string,
+  named: readonly string[],
+): readonly Omission[] {
+  const slow = supportedLanguages
+    .flatMap(({ testing }) => testing.cases?.slowIn(output, slowCaseMs) ?? [])
+    .filter((name) => !named.some((text) => text.includes(name)));
+  if (slow.length === 0) return [];
+  return omitCases(separableCasesIn(tree, suiteFilesIn(tree)), (name) => slow.includes(name));
+}
+
+/** The tests of a package often list its `testdata` folder, and name no file in it. */
+const ownersOf = (fixture: string, files: readonly Path[]): readonly Path[] =>
+  files.filter(
+    (path) =>
+      supportAt(path)?.testing.compiledTests?.sharesFolder &&
+      fixture.startsWith(`${folderPrefixOf(path)}testdata/`),
+  );
+
 /** @returns a function that gives the files which have a text, before or after the change. */
 const openSearch = ({ base, tree }: Omit<ChangedTree, "changed">, files: readonly Path[]) =>
   memoizeByText((text) =>
     files.filter((path) => [tree, base].some((one) => textAt(one, path)?.includes(text))),
   );
 
+const fixturesAmong = (paths: readonly string[], suite: ReadonlySet<string>) =>
+  paths.filter((path) => !isCaseFile(path) && !suite.has(path));
+
+function readersOf(
+  fixture: string,
+  files: readonly Path[],
+  containing: ReturnType<typeof openSearch>,
+): readonly Path[] {
+  const byName = containing(fileNameOf(fixture));
+  const naming = byName.length > 0 ? byName : containing(moduleName(fixture));
+  return [...naming, ...ownersOf(fixture, files)];
+}
+
 /** Looking for more tests than these costs more than it can save. */
 const namedMax = 500;
 
 /**
- * The deletions that leave only the files which hold these tests, and those that they or the
- * command need. Nothing is deleted where a test is not found.
- * @param base still has the tests that the change removes or renames.
+ * The deletions that leave only the wanted test files, those that they or the command need, and
+ * those that hold a named test. A wanted fixture stands for the test files that name it. Nothing is
+ * deleted where no file would stay, or where a named test is not found.
+ * @param base still has the named tests that the change removes or renames.
  */
 export function deletionsToNarrow(
-  { base, tree }: Omit<ChangedTree, "changed">,
+  { base, tree }: { readonly base: Tree; readonly tree: Tree },
+  wanted: readonly string[],
   testNames: readonly string[],
   command: string,
-): readonly Change[] {
-  if (testNames.length === 0 || testNames.length > namedMax) return [];
+): readonly Omission[] {
+  if (testNames.length > namedMax) return [];
   const files = suiteFilesIn(tree);
-  const isInSuite = new Set<string>(files);
+  const [isWanted, isInSuite] = [new Set(wanted), new Set<string>(files)];
   const containing = openSearch({ base, tree }, files);
+  const reading = fixturesAmong(wanted, isInSuite).flatMap((one) =>
+    readersOf(one, files, containing),
+  );
   // Any part of a name may be computed, so the one that the fewest files have is believed.
   const holding = testNames.map((name) =>
     partsOfTestName(name)
       .map((part) => (isInSuite.has(part) ? files.filter((one) => one === part) : containing(part)))
       .reduce((a, b) => (b.length > 0 && (a.length === 0 || b.length <= a.length) ? b : a), []),
   );
-  if (holding.some(({ length }) => length === 0)) return [];
-  return partWith(holding.flat(), files, tree, command).deletions;
+  const kept = [...files.filter((path) => isWanted.has(path)), ...reading, ...holding.flat()];
+  if (kept.length === 0 || holding.some(({ length }) => length === 0)) return [];
+  const edited = caseDataIn(tree).filter((path) => textAt(tree, path) !== textAt(base, path));
+  const part = partWith([...kept, ...edited], files, tree, command);
+  return [...part.deletions, ...casesBeside(kept, part.files, tree, [...testNames, command])];
 }
 
 /** Its file, groups and title, without parameters. */
@@ -306,56 +455,134 @@ interface ChangedTree {
   readonly changed: readonly Path[];
 }
 
-/** Where a language knows its test files only by name, a repository may have other names. */
-const withCasesIn = selectPaths((path, { content }) => {
-  const testing = supportAt(path)?.testing;
-  if (!testing?.standalonePaths || testing.isStandalone || typeof content !== "string")
-    return false;
-  // Runners load a protected file or an `__init__.py` without an import.
-  if (!isTestPath(path) || isProtectedPath(path) || fileNameOf(path).startsWith("_")) return false;
-  return Boolean(testing.withFailingTest?.(content, 1));
-});
+export interface TimedSuite {
+  readonly baseMs?: number | undefined;
+  readonly folder?: string | undefined;
+  /** Of its tests on the base. Where they start with a file, they show how much that file runs. */
+  readonly names?: readonly string[];
+  /** How long each of them took, where the runner tells. */
+  readonly times?: readonly TestTime[];
+  /**
+   * The change edits a fixture or helper, which the whole suite will see only as edited. So more
+   * files are chosen than an agent could wait for in a long suite.
+   */
+  readonly editsFixture?: boolean;
+  /** So many changes are tested in the time of one. */
+  readonly sharedBy?: number;
+}
 
-/** The test files that hold cases, whatever they are called. Helpers may import some of them. */
-export function filesWithCases(tree: Tree): readonly Path[] {
-  const byContent = withCasesIn(tree).filter((path) => isTestPath(path, tree));
-  return [...new Set([...suiteFilesIn(tree), ...byContent])].sort();
+/** Tests that take this long are worth running in every try. */
+const tryMs = 5000;
+/** Agents wait for each try. */
+export const tryMsMax = 20_000;
+const [tryShareMin, tryShareMax] = [1 / 5, 1 / 2];
+/** A part of a quick suite with so few files would take as long as all of it. */
+const undividedFilesMax = 4;
+
+/**
+ * The existing test files to run between the whole suite on the base and that on the winner. In
+ * many libraries every test imports all of the code, so they are only the nearest of those that the
+ * change affects: up to half of a quick suite, and a fifth of a slow one, within `tryMsMax`.
+ * @param affected by imports; null where any may be.
+ * @returns null for the whole suite; none where no test is near.
+ */
+export function testsNear(
+  change: ChangedTree,
+  affected: readonly string[] | null,
+  suite: TimedSuite,
+): readonly string[] | null {
+  const { baseMs, folder, editsFixture } = suite;
+  if (baseMs === undefined) return affected;
+  const { tree } = change;
+  const all = suiteFilesIn(tree, folder);
+  if (baseMs <= tryMs && all.length <= undividedFilesMax) return affected;
+  if (all.length === 0) return null;
+  const reached = affected && new Set(affected);
+  const ranked = rankByNearness(change, all, affected)
+    .filter(({ path, nearness }) => (reached ? reached.has(path) : nearness > 0))
+    .map(({ path }) => path);
+  const wanted = editsFixture ? ranked : withoutSlowFiles(inChangedPackages(ranked, change), suite);
+  return fitIntoTry(tree, wanted, suite);
+}
+
+/** The share of all the tests' time that a file has; 0 where their names start with no file. */
+function sharesIn(times: readonly TestTime[], folder = ""): (path: Path) => number {
+  const inside = folder ? `${folder}/` : "";
+  const byFile = Map.groupBy(times, ({ name }) => inside + name.split(/::| > /u, 1).join());
+  const sum = (some: readonly TestTime[]) => some.reduce((all, { time }) => all + time, 0);
+  const whole = sum(times) || 1;
+  return (path) => sum(byFile.get(path) ?? []) / whole;
+}
+
+/** Without the files that alone were measured to take twice as long as a try should. */
+export function withoutSlowFiles(files: readonly Path[], suite: TimedSuite): readonly Path[] {
+  const shareOf = sharesIn(suite.times ?? [], suite.folder);
+  return files.filter((path) => shareOf(path) * (suite.baseMs ?? 0) <= 2 * tryMsMax);
 }
 
 /**
- * The part of the suite that tests a change for which no agent has named a command: the wanted
- * files, and the readers of wanted fixtures. If all of those are new, the nearest old one runs too.
- * @param wanted the edited test files, and those that the brief names.
+ * The first of the ranked test files that a try has time for.
+ * @param given those that run in any case, and use up some of that time.
  */
-export function ownPart(change: ChangedTree, wanted: readonly Path[], suite: Suite): SuitePart {
-  const { base, tree } = change;
-  const all = filesWithCases(tree);
-  const isInSuite = new Set(all);
-  const containing = openSearch(change, all);
-  const chosen = wanted.flatMap((path) =>
-    isInSuite.has(path) ? path : readersOf(path, containing),
-  );
-  if (!chosen.some((path) => base.has(path))) {
-    const inProject = all.filter((path) => isInFolder(suite.folder ?? "", path));
-    const [nearest] = rankByNearness(change, inProject, null);
-    // A change of only a manifest or data names no test. Any one shows that the code still loads.
-    if (nearest && (nearest.nearness > 0 || chosen.length === 0)) chosen.push(nearest.path);
-  }
-  const helpers = namedLikeTests(tree).filter((path) => hasImports(path) && !isInSuite.has(path));
-  const imported = withNeeded(helpers, all, tree).filter((path) => isInSuite.has(path));
-  const part = partWith([...chosen, ...imported], all, tree, suite.command);
-  return chosen.length > 0 ? part : { ...part, files: [] };
+export function fitIntoTry(
+  tree: Tree,
+  ranked: readonly Path[],
+  { baseMs = 0, folder, names = [], editsFixture, sharedBy = 1 }: TimedSuite,
+  given: readonly Path[] = [],
+): readonly Path[] {
+  const cases = names.map((name) => ({ name, time: 1 }));
+  const shareOf = sharesIn(cases, folder);
+  const all = suiteFilesIn(tree, folder);
+  const allChars = charsIn(tree, all);
+  // A short file can generate thousands of cases, and then counts as their share of the suite.
+  const sizeOf = (path: Path): number => Math.max(charsIn(tree, [path]), allChars * shareOf(path));
+  const share = Math.min(tryShareMax, Math.max(tryShareMin, tryMs / baseMs));
+  const charsMax = (editsFixture ? share : Math.min(share, tryMsMax / baseMs)) * allChars;
+  // A file whose cases can be left out costs nothing where it stays only for its helpers.
+  const inseparable = all.filter((path) => !supportAt(path)?.testing.cases);
+  const room = given.reduce((left, path) => left - sizeOf(path), charsMax / sharedBy);
+  return firstThatFit(ranked, given, { all: inseparable, tree, charsMax: room }, sizeOf);
 }
 
-/** A helper that more files read may stand for the whole suite, so those are not followed. */
-const readersMax = 5;
+/**
+ * The wanted test files, and in place of each fixture or helper the nearest of those that read it.
+ * All readers of a helper can be the whole suite. Where no file would stay, the nearest ones do.
+ */
+export function withNearestReaders(
+  change: ChangedTree,
+  wanted: readonly string[],
+  suite: TimedSuite,
+): readonly Path[] {
+  const all = suiteFilesIn(change.tree);
+  const [own, containing] = [all.filter((one) => wanted.includes(one)), openSearch(change, all)];
+  const readers = new Set(
+    fixturesAmong(wanted, new Set(all)).flatMap((fixture) => {
+      // A test that makes a case of each file in a folder names only that folder.
+      const byFolder = folderOf(fixture).split("/").slice(1).toReversed().map(containing);
+      return [readersOf(fixture, all, containing), ...byFolder].find((one) => one[0]) ?? [];
+    }),
+  );
+  if (readers.size === 0 && own.length > 0) return own;
+  const ranked = rankByNearness(change, all, null).map(({ path }) => path);
+  const among = readers.size > 0 ? readers : new Set(suiteFilesIn(change.tree, suite.folder));
+  const reading = ranked.filter((path) => among.has(path));
+  const quick = withoutSlowFiles(reading, suite);
+  const candidates = quick.length + own.length > 0 ? quick : reading;
+  // They run with the new code and without it.
+  return [...own, ...fitIntoTry(change.tree, candidates, { ...suite, sharedBy: 2 }, own)];
+}
 
-/** A test that makes a case of each file in a folder names only that folder. */
-function readersOf(fixture: Path, containing: ReturnType<typeof openSearch>): readonly Path[] {
-  const folders = folderOf(fixture).split("/").slice(1).toReversed();
-  const names = [fileNameOf(fixture), moduleName(fixture), ...folders];
-  const readers = names.map(containing).find(({ length }) => length > 0) ?? [];
-  return readers.length <= readersMax ? readers : [];
+/**
+ * The tests of the packages whose code changes, if those have any. Other packages often use that
+ * code through a build, so their tests are left to the whole suite.
+ */
+function inChangedPackages(tests: readonly Path[], { tree, changed }: ChangedTree) {
+  const packages = new Set(manifestsIn(tree).map(folderOf));
+  const packageOf = (path: string): string =>
+    path === "" || packages.has(path) ? path : packageOf(folderOf(path));
+  const touched = new Set(changed.filter((path) => !isDocument(path)).map(packageOf));
+  const own = tests.filter((path) => touched.has(packageOf(path)));
+  return own.length > 0 ? own : tests;
 }
 
 /** All test files that may reach a change: those that it edits, and then the nearest first. */

@@ -80,12 +80,9 @@ export const mayPrintReport = (base: Tree, tree: Tree): boolean =>
       return lines.some((line) => !old.has(line) && mayPrint(line));
     });
 
-/**
- * Whether the control's failing tests can be seen.
- * @param plain the whole suite without them. The control may be a part of it.
- */
+/** Whether the control's failing tests can be seen: beside the same run without them. */
 export function seesFailure(plain: ReportWithCode, control: ReportWithCode): boolean {
-  if (!control.complete || (control.code !== 0 && control.code !== plain.code)) return true;
+  if (!control.complete || control.code !== plain.code) return true;
   return [...control.tests].some(
     ([name, status]) => status === "failed" && plain.tests.get(name) !== "failed",
   );

@@ -77,7 +77,7 @@ export function isNamedIn(text: string, path: Path, all: readonly Path[]): boole
   );
 }
 
-const groupsOf = memoizeWeakly((all: readonly Path[]) => ({
+export const groupsOf = memoizeWeakly((all: readonly Path[]) => ({
   byName: Map.groupBy(all, (path) => nameOf(path)),
   byFolder: Map.groupBy(all, (path) => folderOf(path)),
 }));

@@ -1,6 +1,6 @@
 // Reads the output of a test command as named tests, or its exit code where it names none.
 import { supportedLanguages } from "../../languages/table.ts";
-import type { Runner } from "../../languages/testing.ts";
+import type { Runner, TestTime } from "../../languages/testing.ts";
 import { memoizeWeakly } from "../kernel.ts";
 import { isProtectedPath, isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { junitFilesIn, splitAtJunit } from "../test-output/junit.ts";
@@ -84,6 +84,10 @@ export function readFailures({ runner }: TestReport, output: string): readonly T
     .slice(0, failuresMax)
     .map((one) => ({ ...one, test: withoutAddresses(one.test) }));
 }
+
+/** How long each test took; empty where the runner does not tell. */
+export const readTimes = ({ runner }: TestReport, output: string): readonly TestTime[] =>
+  runners.find(({ id }) => id === runner)?.timesIn?.(reportLines(output)) ?? [];
 
 // Evidence from a test command that names no tests: its exit code counts as one test.
 

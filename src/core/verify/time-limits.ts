@@ -16,15 +16,12 @@ const testMsMin = 120_000;
 /** What a part of a suite that exceeds its limit should take at most. */
 export const partLimitMs = (suiteMs: number): number => Math.min(100_000, suiteMs / 3);
 
-/** No agent waits for a suite that takes longer, not even for another job that runs it. */
+/** No agent waits for a suite that takes longer, if it can be run in parts. */
 export const longSuiteMs = 60_000;
 
 /** A suite that exceeds its limit is never run whole, and does not count. */
 export const isLongSuite = (test?: TestCommand): boolean =>
   !test?.part && (test?.time?.baseMs ?? 0) > longSuiteMs;
-
-/** A check, or a suite that cannot be divided, runs in a try only if it took at most this long. */
-export const quickMs = 20_000;
 
 /** For an agent's shell, generators, measures, formatters and linters. */
 export const commandLimitMs = ({ testSeconds = 300 }: Limits): number => testSeconds * 1000;
@@ -44,10 +41,3 @@ export function testLimitMs(limits: Limits, test?: TestCommand): number {
   const neededMs = Math.max(testMsMin, slowerMax * test.time.baseMs);
   return Math.min(neededMs, writtenLimitMs(limits, test) ?? Infinity);
 }
-
-/**
- * For the tests that run between the whole suite on the base and that on the winner.
- * @param buildMs what a job with the build took on the base.
- */
-export const chosenTestsLimitMs = (limits: Limits, test?: TestCommand, buildMs = 0): number =>
-  Math.min(testLimitMs(limits, test), testMsMin + buildMs);

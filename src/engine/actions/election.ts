@@ -33,6 +33,7 @@ import { preparedFiles } from "../../features/new-packages/run.ts";
 import { readPullPage } from "../../features/pull-page/engine.ts";
 import type { CallModel } from "../agents/agents.ts";
 import { drawFor } from "../agents/draws.ts";
+import { movesCode } from "../agents/solving/test-runs-in-tries.ts";
 import { LeftOut, openPaidCalls } from "../budget/paid-calls.ts";
 import { marksBreakingChanges } from "../editor/breaking-change.ts";
 import { openKeyedLock, type KeyedLock } from "../limits/queues.ts";
@@ -172,8 +173,7 @@ export function openCalls(action: AgentAction, context: ActionContext, conversat
     const step = loaded.steps.get(action);
     if (step) loaded.steps.set(action, { ...step, ...change });
   };
-  const onStep = (says: string, isInCheck = false): void =>
-    updateStep({ says, isInCheck, since: context.now() });
+  const onStep = (says: string): void => updateStep({ says, since: context.now() });
   const caller = { drawn, unit, loaded, ports, spending, signal };
   const onWait = reportWaits(context, onStep);
   const call = openPaidCalls({ ...caller, onWait, action, modelName: name ?? "the model" });
@@ -247,8 +247,6 @@ function inBackground(
     ...sandbox,
     tests: (tree, time, scope, ...rest) =>
       inTurn(() => sandbox.tests(tree, time, scope, ...rest), scope && isAlone(scope)),
-    chosenTests: (command, tree, time, scope) =>
-      inTurn(() => sandbox.chosenTests(command, tree, time, scope), isAlone(scope)),
     step: (...job) => inTurn(() => sandbox.step(...job)),
   };
 }
@@ -270,8 +268,9 @@ async function runVerificationJobs(
       isProtectedPath(path),
     ),
     elected: { paths, names: patch.newCases ?? patch.suite?.cases ?? [] },
-    testCommand: (patch.suite ?? patch).testCommand,
-    plannedTests: run.plan.units[unit]?.tests,
+    authored: movesCode(run.plan.units[unit], patch.edits)
+      ? []
+      : patch.suite?.edits.map(({ path }) => path),
     outdated: [run.plan.units[unit], patch.suite ?? patch].flatMap((one) => one?.outdated ?? []),
     runs: run.started.config.limits.testRuns,
     script: await sandbox.scriptOf(tree),

@@ -51,6 +51,7 @@ async function fitsOn(stack: Stack, unit: number, { run, trees }: ActionContext)
 
 /** Later agents may be shown any of these. */
 const patchesIn = ({ samples }: Election): readonly (readonly Edit[])[] =>
-  samples.flatMap(({ answer }) =>
-    answer.kind === "code" || answer.kind === "tests" ? [editsOf(answer)] : [],
-  );
+  samples.flatMap(({ answer }) => {
+    if (answer.kind === "spoiled") return answer.tried ? [editsOf(answer.tried)] : [];
+    return answer.kind === "code" || answer.kind === "tests" ? [editsOf(answer)] : [];
+  });

@@ -1,12 +1,6 @@
 // Performs an action as its row in `actions` says. The loop records the returned events.
 import { assert, type Instant } from "../../core/kernel.ts";
-import {
-  actions,
-  keyOf,
-  type Action,
-  type ActionKind,
-  type ActionOf,
-} from "../../core/run/action.ts";
+import { actions, type Action, type ActionKind, type ActionOf } from "../../core/run/action.ts";
 import { pollFinalWithBacklog } from "../../features/backlog/engine.ts";
 import { featurePerformers } from "../../features/tables/performers.ts";
 import { editUnit } from "../editor/actions.ts";
@@ -23,7 +17,6 @@ import { ifBugRecurs } from "../loop/failures.ts";
 import { bugOf } from "../loop/gate-holds.ts";
 import { Aborted, type LoadedRun } from "../loop/loaded-run.ts";
 import { openRepositorySlots } from "../loop/slots.ts";
-import { timeJobsOf } from "../loop/timed-sandbox.ts";
 import type { Ports, Repository } from "../ports.ts";
 import { openTrees } from "../tree/trees.ts";
 import { openRunSandboxes, projectOf } from "../verification/run-sandbox.ts";
@@ -34,7 +27,7 @@ import { drawSample, observeVersion, recordOutcome } from "./election.ts";
 import { gateFinal, holdGate, postGate } from "./gate.ts";
 import { mergeForward } from "./merge-forward.ts";
 import { optionalSteps } from "./optional-steps.ts";
-import { pollUnitPull } from "./poll-pull-request.ts";
+import { pollPullRequest } from "./poll-pull-request.ts";
 import { dequeueUnit, mergeUnit, openUnitPull, pushUnit } from "./pull-request.ts";
 import { openBranch, openFinal, publishStatus, reopenFinal } from "./run.ts";
 import { testBase, verifyUnit } from "./verification.ts";
@@ -51,7 +44,7 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   describe: describePull,
   push: pushUnit,
   open: openUnitPull,
-  pollPull: pollUnitPull,
+  pollPull: (action, context) => pollPullRequest(action, context),
   postGate,
   merge: mergeUnit,
   dequeue: dequeueUnit,
@@ -83,7 +76,7 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
   const now = (): Instant => ports.clock.now();
   const [trees, images] = [openTrees(ports), openImages(ports)];
   const setups = openSetups(ports.journal, ports.setups);
-  const shared = { agents, spending, runs, now, trees, images, setups };
+  const shared = { ports, agents, spending, runs, now, trees, images, setups };
   const sandboxOf = openRunSandboxes(
     ports.sandbox,
     (run, tree) => projectOf(run, trees, tree),
@@ -96,12 +89,9 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
     const tested = () => spending.charge(loaded, { kind: "testRunStarted", at: now() });
     const metLimit = (limitMs: number) =>
       spending.charge(loaded, { kind: "timeLimitMet", at: now(), limitMs });
-    const timed = timeJobsOf(loaded, keyOf(action), ports.clock);
-    const sandboxUntil = (end: AbortSignal, of = run) =>
-      sandboxOf(of, tested, end, metLimit, timed);
+    const sandboxUntil = (end: AbortSignal, of = run) => sandboxOf(of, tested, end, metLimit);
     return {
       ...shared,
-      ports: { ...ports, sandbox: ports.sandbox && timed(ports.sandbox, "other") },
       run,
       loaded,
       signal,

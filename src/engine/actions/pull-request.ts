@@ -36,7 +36,7 @@ import {
   missingBranchEvent,
   recognizeOwnPush,
 } from "./outside-changes.ts";
-import { pollUnitPull } from "./poll-pull-request.ts";
+import { pollPullRequest } from "./poll-pull-request.ts";
 import { withFilesOfPull } from "./shown-diffs.ts";
 
 export const pushUnit: Performer<"push"> = async (action, context) => {
@@ -204,7 +204,7 @@ async function findMovedBranch(
 ): ActionOutcome<"merge"> {
   const { run, github, now } = context;
   const { unit, pass } = action;
-  const events = await pollUnitPull({ kind: "pollPull", unit, head: pass.head }, context);
+  const events = await pollPullRequest({ kind: "pollPull", unit, head: pass.head }, context);
   const changes = events.filter(
     (one) =>
       one.kind !== "pullPolled" && one.kind !== "reviewsSeen" && one.kind !== "requestsEnded",

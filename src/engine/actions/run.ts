@@ -142,9 +142,8 @@ export const publishStatus: Performer<"publish"> = async ({ revision }, context)
     return [{ kind: "published", at: now(), revision, comment, progress }];
   }
   const { issue, run: id } = run.started;
-  const { steps: own, jobs } = context.loaded;
-  const atWork = { run: await withUnpushedChanges(context), steps: own, jobs };
-  const live = liveStatusOf(atWork, context.runs.loaded, now(), "comment");
+  const atWork = { run: await withUnpushedChanges(context), steps: context.loaded.steps };
+  const live = liveStatusOf(atWork, context.runs.loaded, now());
   // Once the writes are used up, nothing can say so.
   const mayPause = isShortOfWrites && run.started.backlog && run.phase.kind === "units";
   const text = statusComment(live.run, mayPause ? fewWritesText : live.wait);

@@ -40,6 +40,7 @@ import { preparedFiles } from "../../features/new-packages/run.ts";
 import { starterIn } from "../../features/new-project/run.ts";
 import { judgeWithProofs } from "../../features/proofs/engine.ts";
 import { hasSpentShare, type SetupAgent } from "../../features/setup-agent/engine/agent.ts";
+import { movesCode } from "../agents/solving/test-runs-in-tries.ts";
 import { Aborted } from "../loop/loaded-run.ts";
 import { passingError } from "../ports.ts";
 import { treeDigest } from "../tree/digest.ts";
@@ -223,8 +224,10 @@ async function judgeUnit(
   const prepared = [...preparedFiles(run, unit), ...reviewedFiles(run, unit, changes)];
   const script = await sandbox.scriptOf(tree);
   const affected = (await agents.affected?.(base, tree)) ?? null;
-  const named = { testCommand: phase.won?.testCommand, plannedTests: run.plan.units[unit]?.tests };
-  const candidate = { base, prepared, tree, elected, ...named, outdated, runs, script };
+  const { won } = phase;
+  const keepsNames = won && !manual && !movesCode(run.plan.units[unit], won.code);
+  const authored = keepsNames ? won.tests.map(({ path }) => path) : [];
+  const candidate = { base, prepared, tree, elected, authored, outdated, runs, script };
   const change = { base, tree, refs: run.plan.units[unit]?.files ?? [] };
   const withContracts = startContracts(sandbox, tree, contractsOf(run, unit));
   const judged = await judgeWithProofs(run, change, sandbox, () =>

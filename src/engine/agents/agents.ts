@@ -1,5 +1,8 @@
 // What the engine asks of agents: samples and observations. A simulation puts its own in place.
-import type { ReaderAnswer, ReaderJob } from "../../core/decisions/prompts.ts";
+import type { Statements } from "../../features/memory/prompts.ts";
+import type { Outdated } from "../../core/election/examination.ts";
+import type { RankingQuestion } from "../../core/decisions/prompts.ts";
+import type { Ranking } from "../../core/decisions/model/ranking.ts";
 import type { Answer, Observation } from "../../core/election/election.ts";
 import type { Result } from "../../core/kernel.ts";
 import type { LostLines } from "../../core/patch/refit.ts";
@@ -46,11 +49,8 @@ export interface Workplace {
   readonly windowTokens?: number | null;
   /** Absent where a sample that is interrupted starts again. */
   readonly saved?: SavedConversation;
-  /**
-   * Hears what the agent does next, in a few words that may quote a model: "runs npm test".
-   * @param isInCheck it has answered, and the next step is Quorum's.
-   */
-  readonly onStep?: (step: string, isInCheck?: boolean) => void;
+  /** Hears what the agent does next, in a few words that may quote a model: "runs npm test". */
+  readonly onStep?: (step: string) => void;
   /** Hears that the agent has handed in edits of the unit's patch, before they are tried. */
   readonly onCorrection?: () => void;
 }
@@ -88,7 +88,8 @@ export interface Agents {
   /** The tested commits into which a patch is ordered, or why there are none. */
   readonly edit?: ReadingAgent<Editing, readonly PlannedCommit[]>;
   readonly describe?: ReadingAgent<ActionOf<"describe">, Text>;
-  readonly readDecisions?: ReadingAgent<ReaderJob, ReaderAnswer>;
+  readonly rank?: ReadingAgent<RankingQuestion, Ranking | null>;
+  readonly findOutdated?: ReadingAgent<Statements, Outdated>;
   /** The test files that the change from `base` to `tree` can touch; null for all. */
   affected?(base: Tree, tree: Tree): Promise<readonly Path[] | null>;
   /** The diff of what the base has changed that bears on a patch; empty if nothing does. */

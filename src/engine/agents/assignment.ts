@@ -30,7 +30,12 @@ import { hasOwnRecipe } from "../../core/verify/own-recipe.ts";
 import { answerText } from "../../core/decisions/model.ts";
 import { answersIn, listedDecisions } from "../../core/decisions/run/listed.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
-import { isIssueRequest, lookUpIssues, withEarlierIssues } from "../../features/memory/prompts.ts";
+import {
+  earlierIssueSections,
+  isIssueRequest,
+  lookUpIssues,
+  withEarlierIssues,
+} from "../../features/memory/prompts.ts";
 import { decidedText, quotedText } from "../../core/messages/prompts.ts";
 import { standingDemandsOf } from "../../core/messages/run/state.ts";
 import { pointForJudges } from "../../core/open-points/prompts.ts";
@@ -63,6 +68,8 @@ export interface AgentContext extends Workplace {
   readonly syntax: Syntax;
   /** The agent may call existing tests outdated that the brief does not. */
   readonly mayNameOutdated?: boolean;
+  /** Existing test files that the agent says its change can affect. */
+  readonly namedTests?: readonly string[];
   /** Characters that the whole conversation may hold. */
   readonly room: number;
   /** Makes something of a tree's sources, in time slices so that other work can go on. */
@@ -139,6 +146,12 @@ export const issueSections = (run: Run): readonly Section[] => [
       .flatMap((one) => (one.route && one.route !== "round" ? quotedText(one) : []))
       .join("\n\n"),
   ],
+];
+
+/** For a reader who holds results against the issue, whose terms an earlier issue may define. */
+export const issueAndEarlierSections = ({ run, earlier = [] }: Workplace): readonly Section[] => [
+  ...issueSections(run),
+  ...earlierIssueSections(earlier, issueOf(run)),
 ];
 
 /** Changelogs and comments often cite it. An issue that is a file has none. */

@@ -61,7 +61,7 @@ import {
   withProofs,
 } from "../../features/proofs/engine.ts";
 import { outlineSections } from "../../features/specification/run.ts";
-import { mayAppendTo, solvesPlannedIssue, specOf } from "../../features/specification/state.ts";
+import { mayAppendTo, specOf } from "../../features/specification/state.ts";
 import { isProposable, mentionsWorkflows } from "../../features/withheld-patches/model.ts";
 import { isLeftToPerson } from "../../features/withheld-patches/run.ts";
 import { isInFolder } from "../../languages/manifests.ts";
@@ -274,9 +274,6 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
   // Only a comparison can show that a rearrangement changes nothing.
   const mayRearrange = index === null && sandbox !== null && unitsMax > 1 && !followsPlan(run);
   const hasEarlySolutions = index === null && writesEarlySolutions(run);
-  // Only a solver with a workspace can write so much, because it needs many replies.
-  const isSizedForOneSolver =
-    index === null && solvesPlannedIssue(run) && run.started.sandboxed && !config.shortPrompts;
   return {
     rearrangeRule: mayRearrange ? rearrangeRule(tree) : "",
     issue: issueWithMaterial(run),
@@ -291,11 +288,9 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     unitsMax: index === null ? unitsMax : free,
     filesMax: config.limits.filesPerUnitMax,
     isDocumentation: (path) => conventions !== undefined && isDocumentation(conventions, path),
-    isSizedForOneSolver,
-    linesMax:
-      hasEarlySolutions || isSizedForOneSolver
-        ? (config.limits.patchLinesMax ?? solvedLinesMax)
-        : unitLinesMax(config),
+    linesMax: hasEarlySolutions
+      ? (config.limits.patchLinesMax ?? solvedLinesMax)
+      : unitLinesMax(config),
     parts: index === null && (parent?.depth ?? 0) < runDepthMax,
     metrics: Object.keys(config.measures),
     ...(manifests.length > 0 && {

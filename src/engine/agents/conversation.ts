@@ -467,8 +467,9 @@ async function useTools(uses: readonly ToolUse[], talk: Conversation) {
   if (answer && (!hasFailed || isLast)) {
     progress.results = results;
     if (others.length > 0) await saveProgress(talk);
-    context.onStep?.("has its answer tested", true);
-    return { results, checked: await assignment.check(answer) };
+    context.onStep?.("has its answer tested");
+    const hasAnotherTurn = progress.repliesLeft > 1 && progress.answersLeft > 1;
+    return { results, checked: await assignment.check({ ...answer, hasAnotherTurn }) };
   }
   if (answer) results.push("The answer was not taken, because a step before it failed.");
   progress.used = [...progress.used, used];

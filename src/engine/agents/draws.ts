@@ -59,7 +59,9 @@ export function drawFor(
   const model = workingModel(run, key, own, names);
   // The voter of a run searches and corrects like its examiner.
   const searches = action.kind === "sample" && role === "vote";
-  const isReading = ["readMessage", "readChecks", "findNeeds"].includes(action.kind);
+  const isReading = ["readMessage", "readChecks", "findNeeds", "raiseDecisions"].includes(
+    action.kind,
+  );
   const chosen = started.config.effort?.[settingForRole(started.config, role)];
   const how: Draw = {
     model: names.indexOf(started.models[model]?.name ?? ""),

@@ -1,7 +1,10 @@
 // The agents of a real run: each task becomes an assignment, and each assignment a conversation
 // with a model.
 import { plansIssues } from "../../features/specification/state.ts";
+import { withoutCodeIfBlind } from "../../features/specification/engine/blind-author.ts";
 import { planAssignment } from "../../features/specification/engine/plan.ts";
+import { outdatedTask } from "../../features/memory/engine/outdated.ts";
+import { rankingTask } from "../editor/rank.ts";
 import type { Role, Task } from "../../core/election/election.ts";
 import { assert, digest } from "../../core/kernel.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
@@ -23,7 +26,6 @@ import { withScenes } from "../../features/application/engine/agents.ts";
 import { needsQuestion, parseNeeds } from "../../features/backlog/engine/needs.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
 import { refuseMistypedContracts } from "../../features/contracts/engine.ts";
-import { decisionsTaskFor } from "../editor/decision-reader.ts";
 import { describerTaskFor } from "../editor/describe.ts";
 import { editorTaskFor } from "../editor/editor.ts";
 import { inheritGenerators, withNamedGenerators } from "../../features/generated-files/engine.ts";
@@ -54,10 +56,11 @@ import { withoutBrief } from "./solving/code-question.ts";
 import { codeAssignment, earlySolutionAssignment } from "./solving/code.ts";
 import { inShrinkingRoom } from "./conversation.ts";
 import { askReader, readingTask } from "./reader.ts";
-import { withTestCommandRule } from "./solving/named-tests.ts";
 import { withOutdatedTests } from "./solving/outdated-tests.ts";
 import { runOnVersion } from "./run-examples.ts";
 import { testsAssignment } from "./solving/tests.ts";
+import { judgeDecisions } from "./examining/judge-decisions.ts";
+import { tryPostponed } from "./examining/review-try.ts";
 import { examinerAssignment, voterAssignment } from "./examining/unit-examiner.ts";
 import { openTranscript, withUnread } from "./examining/unread-changes.ts";
 
@@ -103,9 +106,12 @@ export function openAgents(
       askReader(editorTaskFor(editing, place), { ...place, read }, call),
     describe: (action, place, call) =>
       askReader(describerTaskFor(action, place), { ...place, read }, call),
-    readDecisions: (job, place, call) => askReader(decisionsTaskFor(job), { ...place, read }, call),
+    rank: (question, place, call) => askReader(rankingTask(question), { ...place, read }, call),
+    findOutdated: (listed, place, call) =>
+      askReader(outdatedTask(listed), { ...place, read }, call),
     flag: flagManual(syntax),
-    async sample(action, place, call) {
+    async sample(action, whole, call) {
+      const place = withoutCodeIfBlind(action, whole);
       const { started, plan } = place.run;
       const { task } = action;
       const seat = continuationOf(action);
@@ -125,14 +131,16 @@ export function openAgents(
         const refused = own && task.role === "code" ? await refuseMistypedContracts(own) : null;
         if (refused) return refused;
         const shown = (await isWithoutBrief(action, place)) ? await withoutBrief(context) : null;
-        const usual = withTestCommandRule(await assignmentFor(task, context, own, shown), context);
+        const usual = await assignmentFor(task, context, own, shown);
         const assignment = withNamedGenerators(
           withEnvironmentComplaint(own ? withUnitFeatures(usual, own) : usual, context),
           context,
         );
         const { onReply, ...transcript } = openTranscript();
         const given = await converse(assignment, shown ?? context, terms, measured, onReply);
-        const answer = own ? withUnread(given, task, own, transcript) : given;
+        const tried =
+          own && (await tryPostponed(withUnread(given, task, own, transcript), assignment, own));
+        const answer = tried ? await judgeDecisions(tried, task, own, call) : given;
         return assignment.finish?.(answer) ?? answer;
       });
     },

@@ -5,7 +5,7 @@ import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/settings.ts";
 import { lintWarning, type Answer, type Patch } from "../../core/election/election.ts";
 import { withheldFlag } from "../../core/election/solutions.ts";
-import { definedFields, digest, without } from "../../core/kernel.ts";
+import { digest, without } from "../../core/kernel.ts";
 import {
   applyEdits,
   movesIn,
@@ -50,7 +50,7 @@ import {
   withoutLockfileTexts,
 } from "../../features/dependency-changes/engine.ts";
 import { standInsFor } from "../../features/dependency-changes/model.ts";
-import { applyStyle, type StyleResult } from "../../features/formatting/model.ts";
+import { applyStyle, formattersOf, type StyleResult } from "../../features/formatting/model.ts";
 import {
   nothingGenerated,
   regenerateEdits,
@@ -79,7 +79,6 @@ import {
 } from "./assignment.ts";
 import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
 import { diffCharsMax } from "./examining/version-diffs.ts";
-import { readTestCommand } from "./solving/named-tests.ts";
 import { readNames } from "./solving/outdated-tests.ts";
 import { openDraft, unappliedText, type AgentDraft } from "./workspace.ts";
 
@@ -89,7 +88,7 @@ const unchangedProblem =
   "the edits leave every file as it is (to make one executable, write `@@ path mode 755`)";
 
 /** Spoils an answer that is sent back before its try, which `ANSWER as it is` still gets. */
-const untriedFlag = "untried";
+export const untriedFlag = "untried";
 
 /** An answer that failed its try. @param offer when the agent may let it stand as it is. */
 export function failTry(answer: Answer, problem: string, offer?: string): CheckedAnswer {
@@ -108,7 +107,10 @@ export function failTestRun(answer: Answer, problem: string, offer?: string): Ch
 type Writes = "code" | "tests" | "both";
 
 /** @param tests the other half of an answer that has both; `patch` is then its code. */
-type Attempt = (patch: Patch, tests?: Patch) => Promise<CheckedAnswer>;
+type Attempt = (patch: Patch, tests?: Patch, isPostponed?: boolean) => Promise<CheckedAnswer>;
+
+/** Whether the try of this code and its tests is left for later, and with it the linters. */
+type Postpones = (code: Patch) => boolean;
 
 interface FlaggingContext extends UnitContext {
   /** The change that the author repairs or revises. Its size is not the author's. */
@@ -188,45 +190,30 @@ function refuseChangedSpec({ run, unit, tree }: UnitContext, after: Tree, path: 
   return isKept ? null : `${path} is the specification, so only add to its end.`;
 }
 
-/** What an agent takes over from the patch that it continues. */
-export interface EarlierWork {
-  /** The red flags that an earlier agent has been told, and has kept. */
-  readonly knownFlags?: readonly string[];
-  /** It holds until the agent names another. */
-  readonly testCommand?: string | undefined;
-}
-
-export interface Patching extends Required<
-  Pick<AgentAssignment, "tree" | "check" | "draft" | "memory">
-> {
-  /** The command of the latest answer that has named one. */
-  testCommand(): string | undefined;
-}
-
 /**
  * The parts of an assignment whose answer is edits.
  * @param start edits that are applied before the agent's own.
  * @param attempt tries a patch that applies and carries no spoiling red flag.
+ * @param knownFlags the red flags that an earlier agent has been told, and has kept.
  */
 export function openPatching(
   given: UnitContext,
   role: Writes,
   start: readonly Edit[],
   attempt: Attempt,
-  { knownFlags = [], testCommand }: EarlierWork = {},
-): Patching {
-  const [{ tree, run }, needs] = [given, { paths: [] as readonly string[], testCommand }];
+  postpones: Postpones = () => false,
+  knownFlags: readonly string[] = [],
+): Required<Pick<AgentAssignment, "tree" | "check" | "draft" | "memory">> {
+  const [{ tree, run }, needs] = [given, { paths: [] as readonly string[] }];
   const context = () => ({ ...given, start, needed: needs.paths });
   const forbidden = (path: Path, after?: Tree) =>
     refuseLockfileEdit(given, after, path) ??
     refusalOf(context(), role, path)?.cause ??
     refuseChangedSpec(given, after ?? tree, path);
   const draft = openDraft(treeAfterEdits(tree, start), forbidden);
-  const attemptWith: Attempt = async (patch, tests) => {
+  const attemptWith: Attempt = async (patch, tests, isPostponed) => {
     const withheld = withheldBy(draft, context());
-    const named = definedFields({ testCommand: needs.testCommand });
-    const code = { ...patch, ...named, ...(withheld && { withheld }) };
-    const checked = await attempt(code, tests && { ...tests, ...named });
+    const checked = await attempt({ ...patch, ...(withheld && { withheld }) }, tests, isPostponed);
     const hasFailed = checked.answer.kind === "spoiled" && checked.answer.flag === "check";
     return hasFailed ? withLastTry(checked, patch, tests) : checked;
   };
@@ -235,12 +222,10 @@ export function openPatching(
     draft,
     memory: { draft: draft.memory, latest, needs },
     tree: () => draft.tree(),
-    testCommand: () => needs.testCommand,
     async check({ body: whole, mode }) {
-      const { command = needs.testCommand, rest } = readTestCommand(whole);
-      const { paths, body } = readNeededFiles(rest, needs.paths);
-      const hasNewWork = draft.toolUses() > latest.toolUses || command !== needs.testCommand;
-      Object.assign(needs, { paths: [...needs.paths, ...paths], testCommand: command });
+      const { paths, body } = readNeededFiles(whole, needs.paths);
+      needs.paths = [...needs.paths, ...paths];
+      const hasNewWork = draft.toolUses() > latest.toolUses;
       const hasEdits = draft.edits().length + start.length > 0;
       const stands = mode === "as it is" && (hasEdits || mayChangeNothing(given));
       if (stands && latest.tried !== null && !hasNewWork) return { answer: latest.tried };
@@ -266,7 +251,7 @@ export function openPatching(
         );
       }
       const edits = [...start, ...draft.solution(issueWithMaterial(run), plannedPaths(context()))];
-      const checked = await tryEdits(context(), role, edits, attemptWith);
+      const checked = await tryEdits(context(), role, edits, attemptWith, postpones);
       const isUntried = checked.answer.kind === "spoiled" && checked.answer.flag === untriedFlag;
       latest.tried = isUntried ? null : checked.answer;
       return stands ? checked : withFlagsTold(checked, knownFlags);
@@ -326,6 +311,7 @@ async function tryEdits(
   role: Writes,
   edits: readonly Edit[],
   attempt: Attempt,
+  postpones: Postpones,
 ): Promise<CheckedAnswer> {
   const isTest = (path: string): boolean => role === "both" && isTestPath(path, context.tree);
   const { main, tests } = splitEdits(context.tree, edits, isTest);
@@ -346,19 +332,22 @@ async function tryEdits(
   const written = withoutGenerated(tests, regeneratedIn(patch.generation));
   const own = { context: coding, role: mainRole, patch } as const;
   if (written.length === 0) {
-    const style = await findStyle(own);
+    const style = await findStyle(own, undefined, false);
     return tryStyled(await withStyle(own, style), (styled) => attempt(styled));
   }
   const testing = { ...context, beside: patch.edits, generated: regeneratedIn(patch.generation) };
   const suite = await patchOf(testing, "tests", written);
   if ("answer" in suite) return patch.edits.length > 0 ? withLastTry(suite, patch) : suite;
-  const style = await findStyle(own, suite);
+  const isPostponed = postpones(patch);
+  const style = await findStyle(own, suite, isPostponed);
   const ofTests = { context: testing, role: "tests", patch: suite } as const;
   const [styledCode, styledTests] = await allEnded([
     withStyle(own, style, (path) => !isTest(path)),
     withStyle(ofTests, style, isTest),
   ]);
-  return tryStyled(styledCode, (code) => tryStyled(styledTests, (styled) => attempt(code, styled)));
+  return tryStyled(styledCode, (code) =>
+    tryStyled(styledTests, (styled) => attempt(code, styled, isPostponed)),
+  );
 }
 
 /** Each half must apply alone, so a move between code and tests is a deletion and a new file. */
@@ -405,9 +394,14 @@ interface Half {
 }
 
 /** One job formats and lints both halves, because a linter may read the whole project each time. */
-async function findStyle({ context, role, patch }: Half, tests?: Patch): Promise<StyleResult> {
+async function findStyle(
+  { context, role, patch }: Half,
+  tests: Patch | undefined,
+  onlyFormats: boolean,
+): Promise<StyleResult> {
   const { sandbox, tree: base, run } = context;
-  const { style: tools = [] } = run.baseTests.findings ?? {};
+  const { style = [] } = run.baseTests.findings ?? {};
+  const tools = onlyFormats ? formattersOf(style) : style;
   if (!sandbox || tools.length === 0) return { edits: [], complaints: [] };
   const edits = [...(tests?.edits ?? []), ...patch.edits];
   const after = treeAfterEdits(base, edits);

@@ -51,10 +51,7 @@ export async function runOnVersion(
   const today = { tree: withoutPrepared(tree), sandbox };
   const observed = version ? treeAfterEdits(tree, code) : today.tree;
   const shown = harness && cellsOf(today, harness, observed, script);
-  const runs = suites.map(async (suite) => {
-    const ran = await runAuthorsTests({ ...place, sandbox }, unit, code, suite);
-    return ran ?? { suite: suite.key, passed: [], failed: [] };
-  });
+  const runs = suites.map((suite) => runAuthorsTests({ ...place, sandbox }, unit, code, suite));
   const [cells, tried] = await Promise.all([shown, Promise.all(runs)]);
   return {
     of: version?.key ?? todayKey,

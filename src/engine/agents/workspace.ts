@@ -1,7 +1,7 @@
 // An agent's workspace: its draft, which holds the edits that it wrote as text and those that its
 // commands made, and what it is told about each command.
 import { digest } from "../../core/kernel.ts";
-import { applyEdits, plainText, restoreEndings, treeAfterEdits } from "../../core/patch/apply.ts";
+import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { editCharsMax, vendoredCharsMax, type Edit } from "../../core/patch/edit.ts";
 import { exactDiffOf } from "../../core/patch/diff.ts";
@@ -11,18 +11,12 @@ import { isProtectedPath } from "../../core/red-flags/test-and-protected-paths.t
 import { isVendoredFile } from "../../core/red-flags/whole-files.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
-import {
-  selectPaths,
-  textAt,
-  withChanges,
-  type Change,
-  type Path,
-  type Tree,
-} from "../../core/tree.ts";
+import { selectPaths, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { joinWithheld, withholdChanges } from "../../features/withheld-patches/model.ts";
 import { withFiles } from "../../languages/supervisor.ts";
 import { requireRan, type EndedOutcome, type RunSandbox } from "../verification/sandbox.ts";
+import { countFailures, outdatesTests, runsTests } from "./solving/postponed-try.ts";
 
 /** An agent's edits so far. The sandbox's folder adds only the files that Git ignores. */
 export interface AgentDraft {
@@ -52,6 +46,9 @@ export interface AgentDraft {
   withheld(isWanted: (path: Path) => boolean): string | null;
   /** Counts what its tools did to it, so that an answer can tell whether anything is new. */
   toolUses(): number;
+  /** How many tests the agent saw fail since its last edit; null if that is not known. */
+  failuresSeen(): number | null;
+  noteFailures(count: number | null): void;
 }
 
 const namedLikeProtected = selectPaths((path) => isProtectedPath(path));
@@ -65,6 +62,7 @@ interface DraftMemory {
   /** Refused changes that a saved conversation holds only as a diff. */
   readonly withheld?: string | null;
   toolUses: number;
+  failures: number | null;
 }
 
 function applyToDraft(
@@ -73,6 +71,7 @@ function applyToDraft(
   fresh: readonly Edit[],
   forbidden: Forbidden,
 ) {
+  if (outdatesTests(fresh)) memory.failures = null;
   // Starting over would throw away the work of tools, which no reply repeats.
   const redraft = memory.toolUses === 0 ? extendOrRestartEdits : extendEdits;
   const wanted = redraft(first, memory.edits, fresh, () => null);
@@ -92,7 +91,7 @@ function applyToDraft(
 }
 
 export function openDraft(first: Tree, forbidden: Forbidden = () => null): AgentDraft {
-  const memory: DraftMemory = { edits: [], refused: [], toolUses: 0 };
+  const memory: DraftMemory = { edits: [], refused: [], toolUses: 0, failures: null };
   const tree = () => treeAfterEdits(first, memory.edits);
   const apply: AgentDraft["apply"] = (fresh) => applyToDraft(first, memory, fresh, forbidden);
   return {
@@ -107,6 +106,8 @@ export function openDraft(first: Tree, forbidden: Forbidden = () => null): Agent
       return joinWithheld(memory.withheld, exactDiffOf(first, wanted));
     },
     toolUses: () => memory.toolUses,
+    failuresSeen: () => memory.failures,
+    noteFailures: (count) => void (memory.failures = count),
     solution(issue, planned) {
       const edits = withoutRewrites(first, memory.edits);
       return memory.toolUses === 0 ? edits : withoutScratch(edits, issue, planned);
@@ -121,6 +122,7 @@ export function openDraft(first: Tree, forbidden: Forbidden = () => null): Agent
       return dropped.flatMap((path) => forbidden(path) ?? []);
     },
     adopt(changes) {
+      if (outdatesTests(changes)) memory.failures = null;
       const after = withChanges(tree(), changes);
       const { allowed = [], refused = [] } = Object.groupBy(changes, ({ path }) =>
         forbidden(path, after) === null ? "allowed" : "refused",
@@ -237,17 +239,13 @@ export async function runCommand(
   }
   const outcome = requireRan(result);
   const { changes = [], leftOut = [], isNew = false, hasProcesses } = outcome.files ?? {};
-  const before = draft.tree();
-  const kept = changes.map((change) => keepLineEndings(before, change));
-  const restored = kept.filter((change, i) => change !== changes[i]);
-  const undone = changes.length > 0 ? draft.adopt(kept) : [];
+  const undone = changes.length > 0 ? draft.adopt(changes) : [];
   const notes = [
     endingOf(outcome, limitSeconds),
     isNew && hasRun ? "The workspace was made again: your edits stay, ignored files are gone." : "",
     hasProcesses ? "What runs in the background is paused until your next command." : "",
     listNote("Changed", changes, ({ path, entry }) => (entry ? path : `${path} (deleted)`)),
     buildCall.test(command) && changes.some(({ path }) => draft.first.has(path)) ? buildAdvice : "",
-    listNote(endingsNote, restored, ({ path }) => path),
     listNote("Undone", undone, (cause) => cause),
     listNote("Not kept", leftOut, ({ path, cause }) => `${path} (${cause})`),
   ].flatMap((note) => (note === "" ? [] : `[${note}]`));
@@ -255,20 +253,9 @@ export async function runCommand(
   if (output.length > charsMax) workspace.cut = output.split("\n");
   const text = [cutOutput(output, charsMax), ...notes].join("\n").trim();
   const hasFailed = outcome.kind === "limit" || outcome.code !== 0;
+  if (runsTests(command) && !beforeWord.test(command))
+    draft.noteFailures(hasFailed || undone[0] ? null : countFailures(output));
   return { text: text || "[No output.]", hasFailed };
-}
-
-const endingsNote = "CRLF is kept, unless a command changes nothing else in the file";
-
-/** A script that reads a text and writes it back often turns all its CRLF into LF by the way. */
-function keepLineEndings(before: Tree, change: Change): Change {
-  const [{ path, entry }, old] = [change, textAt(before, change.path)];
-  const now = entry?.content;
-  if (!entry || typeof now !== "string" || !old?.includes("\r\n") || now.includes("\r\n"))
-    return change;
-  const isOnlyConverted = plainText(old) === plainText(now);
-  if (isOnlyConverted) return change;
-  return { path, entry: { ...entry, content: restoreEndings(old, plainText(now)) } };
 }
 
 const beforeWord = /^\s*before(?:\s*(?:;|&&)\s*|\s+)/u;

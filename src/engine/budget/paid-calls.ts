@@ -53,8 +53,7 @@ export function openPaidCalls(agent: Agent): CallModel {
       if (isSolver(action)) await awaitSolversTurn(prompt, action, agent);
       const solver = isSolver(action) && { solver: { attempt: action.attempt, n: action.task.n } };
       const hurry = isHurried(prompt, costs, agent) && ({ isHurried: true } as const);
-      const marks = { action: keyOf(action), ...solver, ...hurry };
-      const reply = await callUntilAdmitted(prompt, { ...agent, marks });
+      const reply = await callUntilAdmitted(prompt, { ...agent, marks: { ...solver, ...hurry } });
       costs.push(sumOf(reply.usage));
       return { ...reply, ...hurry };
     } catch (error) {

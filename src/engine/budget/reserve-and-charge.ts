@@ -34,7 +34,7 @@ export interface Caller {
   readonly signal: AbortSignal;
   readonly onWait: WaitListener;
   /** What the journal records beside the cost. */
-  readonly marks?: Pick<EventOf<"called">, "action" | "solver" | "isHurried">;
+  readonly marks?: Pick<EventOf<"called">, "solver" | "isHurried">;
 }
 
 /** The cause of an OutsideError after which the server has to be given time. */
@@ -59,14 +59,12 @@ export async function callModel(
     signal.throwIfAborted();
     const { repository } = loaded.run.started;
     const draw = repository === null ? how : { ...how, repository: repository.id };
-    const startedAt = ports.clock.now();
     const sample = await ports.model.sample(prompt, draw, signal, onWait);
     if (sample.usage) {
       taken = sumOf(sample.usage);
       const interrupted = sample.kind === "failed" && !sample.completed;
       const usage = { ...sample.usage, ...(interrupted && { interrupted }) };
-      const span = { at: ports.clock.now(), startedAt };
-      spending.charge(loaded, { kind: "called", ...span, unit, ...usage, ...marks });
+      spending.charge(loaded, { kind: "called", at: ports.clock.now(), unit, ...usage, ...marks });
     }
     if (sample.kind !== "failed") return sample;
     signal.throwIfAborted();

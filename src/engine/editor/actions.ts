@@ -121,12 +121,11 @@ async function openStepTests(
   late: AbortSignal,
   context: ActionContext,
 ): Promise<TestStep> {
-  const { run, signal, sandboxUntil, ports, now } = context;
+  const { run, agents, signal, sandboxUntil, ports, now } = context;
   const bench = {
     run,
     tree: await baseOf(unit, onto, context),
-    tests: run.plan.units[unit]?.tests ?? [],
-    testCommand: winnerOf(run.units[unit])?.testCommand,
+    affected: agents.affected?.bind(agents),
     outdated: [run.plan.units[unit], winnerOf(run.units[unit])].flatMap(
       (one) => one?.outdated ?? [],
     ),

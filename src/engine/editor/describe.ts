@@ -1,11 +1,12 @@
 // The editor writes a pull request's description. Whatever fails, Quorum lists the facts itself.
+import { findOutdated } from "../../features/memory/engine/outdated.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { isBundle } from "../../core/comparison/readable-diff.ts";
 import { copiedIn } from "../../core/patch/generated-files.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { allEnded } from "../verification/sandbox.ts";
-import { keptReading, readDecisions, type ReaderResult } from "./decision-reader.ts";
+import { rankDecisions } from "./rank.ts";
 import { sharesOfTexts } from "../../core/context/view.ts";
 import type { Winner } from "../../core/election/outcome.ts";
 import { no, ok } from "../../core/kernel.ts";
@@ -53,7 +54,6 @@ export const describePull: Performer<"describe"> = async (action, context) => {
   if (replaceMissingModels(context)) return [];
   const { unit, work } = action;
   const { run, trees, agents } = context;
-  const i = scopeOf(run, unit);
   // The editor looks things up in the finished work, which a unit has not merged yet.
   const head = run.branch.head ?? run.started.base.head;
   const built = unit !== null && run.branch.head && (await trees.built(run, unit, head));
@@ -64,37 +64,25 @@ export const describePull: Performer<"describe"> = async (action, context) => {
     .catch(ifBugRecurs(run, action, withoutPictures, "Taking them"));
   // A backlog's issues have no patches here, so its editor needs the code that they started from.
   const base = run.started.backlog && { base: await trees.at(run, run.started.base.head) };
-  const write = (informed: Run) =>
-    askWithoutBlocking(
-      action,
-      { ...context, run: informed },
-      async (place, call) =>
-        (await agents.describe?.(action, { ...place, ...base, tree }, call)) ??
-        no("there is no editor"),
-    ).then(
-      (written) => (written.ok ? written.value : textWithoutEditor(run, unit)),
-      ifBugRecurs(run, action, (bug) => ({ ...textWithoutEditor(run, unit), bug })),
-    );
-  const finished = built && !built.ok ? null : tree;
-  const diffOfWork = () => diffText(patchesOf({ run, tree, ...base }, i), readerDiffCharsMax);
-  const [first, { outdated, ...read }] = await allEnded([
-    write(run),
-    readDecisions(action, finished, diffOfWork, context).catch(
-      ifBugRecurs(run, action, withoutReader),
-    ),
-  ]);
-  // The editor must tell each limitation, so it writes again if the reader finds one gone.
-  const text = outdated?.limitations[0] ? await write(withFinal(run, { outdated })) : first;
-  const description = { ...text, ...read, work, ...(pictures && { pictures }) };
+  const outdated = await findOutdated(action, tree, context);
+  const informed = outdated ? { ...context, run: withFinal(run, { outdated }) } : context;
+  const writing = askWithoutBlocking(
+    action,
+    informed,
+    async (place, call) =>
+      (await agents.describe?.(action, { ...place, ...base, tree }, call)) ??
+      no("there is no editor"),
+  ).then(
+    (written) => (written.ok ? written.value : textWithoutEditor(run, unit)),
+    ifBugRecurs(run, action, (bug) => ({ ...textWithoutEditor(run, unit), bug })),
+  );
+  const [text, ranking] = await allEnded([writing, rankDecisions(action, informed)]);
+  const description = { ...text, work, ...(pictures && { pictures }), ...(ranking && { ranking }) };
   return [
     { kind: "described", at: context.now(), unit, description, ...(outdated && { outdated }) },
   ];
 };
 
-/** The reader holds sentences against the code, so it is shown more of that than the editor. */
-const readerDiffCharsMax = 3 * sectionCharsMax;
-
-const withoutReader = (): ReaderResult => ({});
 const withoutPictures = (because: string) => ({ pairs: [], because });
 
 /** An explanation that a correction has outdated in part is worth more than none. */
@@ -102,7 +90,7 @@ export function textWithoutEditor(run: Run, unit: number | null): Omit<Descripti
   const i = scopeOf(run, unit);
   const earlier = latestDescriptionOf(run, i);
   if (!earlier?.parts[0] || !laterChanges(run, i))
-    return { parts: [], told: [], ...keptReading(earlier) };
+    return { parts: [], told: [], ...(earlier?.ranking && { ranking: earlier.ranking }) };
   const { pictures: _outdated, bug: _earlier, ...text } = earlier;
   return { writtenFor: commitOfWork(run, unit, earlier.work), ...text };
 }
@@ -111,13 +99,13 @@ const listOf = (lines: readonly string[]): string =>
   clipText(lines.map((line) => `- ${line}`).join("\n"), sectionCharsMax / 2);
 
 /** Each file gets its share of the room. */
-function diffText(patches: readonly Pick<Winner, "diff">[], charsMax = sectionCharsMax): string {
+function diffText(patches: readonly Pick<Winner, "diff">[]): string {
   const files = patches.flatMap(({ diff }) => diff.split(/^(?=--- .*\n\+\+\+ )/mu));
-  const shares = sharesOfTexts(files, charsMax);
+  const shares = sharesOfTexts(files, sectionCharsMax);
   return files.map((one, n) => clipText(one, shares[n] ?? 0)).join("\n");
 }
 
-function patchesOf({ run, base, tree }: Omit<Workplace, "sandbox">, i: number | undefined) {
+function patchesOf({ run, base, tree }: Workplace, i: number | undefined) {
   if (!base) return winnersIn(run, i);
   const copied = winnersIn(run, i).flatMap(({ generation }) => copiedIn(generation));
   const changes = changesBetween(base, tree).filter(

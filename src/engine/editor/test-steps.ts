@@ -3,17 +3,16 @@ import { isOnlyForPeople } from "../../core/context/documents.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
-import type { Workplace } from "../agents/agents.ts";
+import type { Agents, Workplace } from "../agents/agents.ts";
 import {
   brokenRunText,
-  chooseTestsOfTry,
   failuresText,
   leavesIn,
   tryTests,
 } from "../agents/solving/test-runs-in-tries.ts";
-import { preferFiles } from "../verification/chosen-tests.ts";
 import type { ActionSandbox } from "../verification/run-sandbox.ts";
 import { buildsFor, findBrokenStep } from "../verification/test-script.ts";
+import { testsNearIn } from "../verification/verify-winner.ts";
 import {
   changesWith,
   countLines,
@@ -33,16 +32,13 @@ import {
 /** `tree` is the base of the patch. */
 interface StepBench extends Pick<Workplace, "run" | "tree"> {
   readonly sandbox: ActionSandbox;
-  /** The test files that the brief names. */
-  readonly tests: readonly string[];
-  /** It was named for the whole patch, so it may select tests that an early commit lacks. */
-  readonly testCommand: string | undefined;
+  readonly affected: Agents["affected"];
   /** Existing tests that the patch may remove. */
   readonly outdated: readonly string[];
 }
 
-export async function explainFailedStep({ changes, added }: Step, bench: StepBench) {
-  const { run, tree: base, sandbox, testCommand } = bench;
+export async function explainFailedStep({ changes, added, of }: Step, bench: StepBench) {
+  const { run, tree: base, sandbox, outdated } = bench;
   const news = changes.filter(({ path }) => added.includes(path));
   if (news.every(({ path }) => isOnlyForPeople(path, base) && !isTestPath(path, base))) return null;
   const tree: Tree = withChanges(base, changes);
@@ -51,10 +47,14 @@ export async function explainFailedStep({ changes, added }: Step, bench: StepBen
     const own = changes.filter(({ path }) => isTestPath(path, base) === areTests);
     return editsBetween(base, withChanges(base, own));
   }
-  const edits = { code: editsOf(false), tests: editsOf(true) };
-  const chosen = preferFiles(chooseTestsOfTry(bench, bench, edits, testCommand));
-  if (!chosen) return "only the whole suite could test it.";
-  const tried = await tryTests(bench, bench, chosen, edits);
+  const [code, tests] = [editsOf(false), editsOf(true)];
+  const change = { base, tree: withChanges(base, news) };
+  const affected = (await bench.affected?.(base, change.tree)) ?? null;
+  const near = run.baseTests.findings?.test.part
+    ? affected
+    : await testsNearIn(run, change, affected, sandbox, { sharedBy: of });
+  const own = tests.map(({ path }) => path).filter((path) => tree.has(path));
+  const tried = await tryTests(bench, { outdated }, code, tests, near ? [...near, ...own] : []);
   if (tried.broken !== null) return brokenRunText(tried);
   if (tried.failed[0]) return `these tests fail:\n${failuresText(leavesIn(tried.failed))}`;
   if (tried.objects) return `the test command fails:\n${tried.tail}`;
@@ -91,6 +91,7 @@ export async function testSeries(
       added: commits
         .slice(from, at + 1)
         .flatMap((_, i) => pathsWith(patch, linesOfCommit(commits, from + i))),
+      of: last,
     });
   const results: (string | null)[] = [];
   for (let [at, from] = [0, 0]; at < last; at += 1) {

@@ -1,7 +1,5 @@
 // Shows that runs are alive: what each is doing right now, and a line about that in the log.
-import type { Instant } from "../../core/kernel.ts";
 import { duration, firstActivities } from "../../core/report/numbers.ts";
-import { groupJobs, jobsText } from "../../core/report/running-jobs.ts";
 import { activityLine, spentText } from "../../core/report/terminal/live.ts";
 import { actions } from "../../core/run/action.ts";
 import { allDueActions } from "../../core/run/next.ts";
@@ -15,14 +13,13 @@ import type { LoadedRun } from "./loaded-run.ts";
 const beatMs = 25_000;
 
 /** A run that only waits for CI or for people is not working. */
-export function listWorking(runs: Iterable<LoadedRun>, now: Instant): readonly WorkingRun[] {
+export function listWorking(runs: Iterable<LoadedRun>): readonly WorkingRun[] {
   return [...runs].flatMap((loaded) => {
-    const { run, steps, jobs } = loaded;
+    const { run, steps } = loaded;
     const running = [...steps]
       .filter(([{ kind }]) => actions[kind].access !== "poll")
       .map(([action, { says }]) => activityLine(run, action, says && redact(says)));
-    const inSandbox = jobsText(groupJobs([...jobs].map((job) => [run, job])), now);
-    const activities = [...running, ...(inSandbox ? [inSandbox] : []), ...awaitedRetries(loaded)];
+    const activities = [...running, ...awaitedRetries(loaded)];
     return activities.length > 0 ? [{ run, activities }] : [];
   });
 }

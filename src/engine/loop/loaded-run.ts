@@ -7,9 +7,8 @@ import { isLongWait } from "../../core/prompts/call-waits.ts";
 import { headlineOf } from "../../core/report/headline.ts";
 import { actions, keyOf, laneOf, type Action, type DueAction } from "../../core/run/action.ts";
 import { childOrders } from "../../core/run/child-runs.ts";
-import type { Event, EventOf } from "../../core/run/event.ts";
+import type { Event } from "../../core/run/event.ts";
 import { accessKey, retryAt } from "../../core/run/failed-action-retries.ts";
-import type { StartedJob } from "../../core/run/jobs.ts";
 import type { RunId } from "../../core/run/names.ts";
 import {
   allDueActions,
@@ -40,10 +39,6 @@ export class LoadedRun {
   readonly inFlight = new Set<string>();
   /** The same actions, each with the step that its agent has reported last, as it was said. */
   readonly steps = new Map<Action, Step>();
-  /** The sandbox jobs in progress, oldest first. */
-  readonly jobs = new Set<StartedJob>();
-  /** They are appended with the next other event, so that no job costs a write or a save. */
-  readonly endedJobs: EventOf<"jobEnded">[] = [];
   /** Aborts the model calls and sandbox jobs of the actions in progress. */
   work = new AbortController();
   readonly conversations: Conversations;
@@ -212,7 +207,7 @@ export function markDirty(loaded: LoadedRun, event: Event, before: Run): void {
     addPromised(loaded, event.unit, { microUsd: -event.microUsd, tokens: -tokens });
   } else if (event.kind === "answered" && loaded.run.status.revision === before.status.revision) {
     loaded.dirty.add(event.unit ?? "run");
-  } else if (event.kind !== "testRunStarted" && event.kind !== "jobEnded") loaded.allDirty = true;
+  } else if (event.kind !== "testRunStarted") loaded.allDirty = true;
 }
 
 const isPoll = (loaded: LoadedRun, key: string): boolean =>

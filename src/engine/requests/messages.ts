@@ -84,7 +84,7 @@ function askModel(
         message,
         { ...place, ...(await readPullPage(message.on, context)) },
         call,
-        liveStatusOf({ run, steps: loaded.steps, jobs: loaded.jobs }, runs.loaded, now(), "reply"),
+        liveStatusOf({ run, steps: loaded.steps }, runs.loaded, now()),
       ),
     pushed,
   );

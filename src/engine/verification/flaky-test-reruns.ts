@@ -8,13 +8,12 @@ import { errorsOf, type Baseline } from "../../core/verify/test-baseline.ts";
 import type { SandboxJob } from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
 import { isAborted } from "../../core/verify/usable-test-command.ts";
-import type { ChosenTests } from "./chosen-tests.ts";
 import { requireRan, type TestOutcome, type TestScope } from "./sandbox.ts";
 import {
   runSuite,
   testVerdict,
   type RunTests,
-  type SuiteRun,
+  type SuiteOutcome,
   type TestVerdict,
 } from "./suite-run.ts";
 
@@ -36,14 +35,16 @@ interface Doubt {
 interface Repeats {
   readonly change: number;
   readonly base: number;
+  /** Runs of all files, of which a test about time must pass one. With 0, its file decides. */
+  readonly forTimed: number;
+  /** A test that passes in its own file is excused, whatever it is about. */
+  readonly trustsOwnFile?: boolean;
 }
 
 /** An author can ask for another run, so a try is quick. */
-export const repeatsOfTry: Repeats = { change: 1, base: 1 };
+export const repeatsOfTry: Repeats = { change: 1, base: 1, forTimed: 0 };
 /** Enough to recognize a test that fails every other time in 17 of 18 cases. */
-const repeatsOfWinner: Repeats = { change: 3, base: 4 };
-/** Runs of all files, of which a test about time must pass one. */
-const runsForTimed = 3;
+export const repeatsOfWinner: Repeats = { change: 3, base: 4, forTimed: 3 };
 
 const aboutTime =
   /time[d_ -]{0,2}out(?!put)|inactivity|delay|retry|elapsed|deadline|\bE(?:NOMEM|MFILE|AGAIN)\b/iu;
@@ -52,15 +53,18 @@ const aboutTime =
  * Throws OutsideError if the sandbox cannot run them.
  * @returns the tests to set aside: those that pass when they are repeated, or fail on the base too.
  */
-export async function repeatAlone(doubt: Doubt): Promise<readonly string[]> {
+export async function repeatAlone(doubt: Doubt, repeats: Repeats): Promise<readonly string[]> {
   const { names, all, own, report, output } = doubt;
   if (names.length === 0) return [];
-  if (own === null) return findFlaky(alone(all, doubt), doubt, { ...repeatsOfWinner, base: 2 });
-  const seen = await repeat(alone(own, doubt), names, repeatsOfWinner);
+  if (own === null) {
+    const fewer = { ...repeats, base: Math.min(2, repeats.base) };
+    return findFlaky(alone(all, doubt), doubt, fewer);
+  }
+  const seen = await repeat(alone(own, doubt), names, repeats);
   const timed = errorsOf(report, output, seen.passing.slice(0, 200))
-    .filter(({ name, error }) => aboutTime.test(`${name}\n${error}`))
+    .filter(({ name, error }) => repeats.trustsOwnFile || aboutTime.test(`${name}\n${error}`))
     .map(({ name }) => name);
-  const starved = await passingOnce(alone(all, doubt), timed);
+  const starved = await passingOnce(alone(all, doubt), timed, repeats.forTimed);
   // A test may need the other files, or fail only after them. Then its own file proves nothing.
   const open = [...seen.passing, ...seen.neverOnBase].filter((name) => !starved.includes(name));
   const later = await findFlaky(alone(all, doubt), { report, names: open }, repeatsOfTry);
@@ -90,9 +94,10 @@ export async function runToEnd<Outcome extends TestOutcome>(
  * The runner's own workers can starve a test about time, so it gets several chances. It needs one
  * pass, because a lock or a timer that the change leaves behind makes such a test fail too.
  */
-async function passingOnce(rerun: Rerun, names: readonly string[]) {
+async function passingOnce(rerun: Rerun, names: readonly string[], runs: number) {
+  if (runs === 0) return names;
   let failing = names;
-  for (let time = 2; time <= runsForTimed + 1 && failing.length > 0; time += 1) {
+  for (let time = 2; time <= runs + 1 && failing.length > 0; time += 1) {
     const report = await rerun("change", time);
     failing = failing.filter((name) => report.tests.get(name) !== "passed");
   }
@@ -135,66 +140,64 @@ async function repeat(rerun: Rerun, names: readonly string[], repeats: Repeats) 
   return { passing, flaky: failing.filter(varies), neverOnBase, failedOnBase, isBaseComplete };
 }
 
-/** The new tests of a tree, which have passed once, in its whole suite. */
+/** A tree whose new tests have passed in its whole suite. */
 interface NewTests {
   readonly tree: Tree;
-  readonly names: readonly string[];
+  readonly suite: TestReport;
   /** How often they must pass in all. */
   readonly runs: number;
+  /** The run with failing tests added, which may have run them too. */
+  readonly control: SuiteOutcome | null;
 }
 
-type RepeatedTests = Omit<NewTests, "tree">;
-
 /**
- * Runs the new tests again, without the rest of the suite. Those that cannot run so, such as rows
- * for a new fixture in another file, are not repeated.
- * @param whole runs only after they have failed twice by themselves.
+ * Runs the new tests again: only their own files, where they pass without the others. New cases of
+ * other files, such as rows for a new fixture, are not worth runs of the whole suite.
  * @returns the tests that passed every time, or the verdict.
  */
 export async function repeatNewTests(
-  { tree, names: fresh, runs }: NewTests,
-  own: ChosenTests | undefined,
+  { tree, suite, runs, control }: NewTests,
+  fresh: readonly string[],
   whole: RunTests,
-): Promise<RepeatedTests | TestVerdict> {
-  const unrepeated = { names: fresh, runs: 1 };
-  if (!own || fresh.length === 0 || runs < 2) return unrepeated;
-  // Where the chosen tests are all tests, their first run was that of the suite.
-  const [start, last] = own.kind === "all" ? [2, runs] : [1, runs - 1];
-  const first = await runSuite(own.run, tree, start);
-  const held = first.kind === "ran" ? fresh.filter((name) => first.ran.tests.has(name)) : [];
-  const isByExitCode = own.kind === "command" && held.length === 0;
-  const isUseless = first.kind === "limit" || (first.kind === "ran" && !held[0] && !isByExitCode);
-  if (isUseless && own.kind !== "all") return unrepeated;
+  own: RunTests | null,
+): Promise<readonly string[] | TestVerdict> {
+  if (fresh.length === 0 || runs < 2) return fresh;
+  const statusIn = (outcome: SuiteOutcome | null, name: string) =>
+    outcome?.kind === "ran" ? outcome.ran.tests.get(name) : undefined;
+  const passIn = (outcome: SuiteOutcome | null, some: readonly string[]): boolean =>
+    some.length > 0 && some.every((name) => statusIn(outcome, name) === "passed");
+  const failIn = (outcome: SuiteOutcome | null): boolean =>
+    fresh.some((name) => statusIn(outcome, name) === "failed");
+  const once = own && (await runSuite(own, tree, 1));
+  // A test that needs the other files fails every time, and a flaky one does not.
+  const apart = own && failIn(once) ? await runSuite(own, tree, 2) : once;
+  const held = fresh.filter((name) => statusIn(apart, name));
+  const [tests, names] = own && passIn(apart, held) ? [own, held] : [whole, fresh];
 
-  const names = own.kind === "all" || isByExitCode ? fresh : held;
-  function failingIn({ ran }: SuiteRun, tests: RunTests): readonly string[] {
-    if (isByExitCode && tests !== whole) return ran.code === 0 ? [] : names;
-    return names.filter((name) => ran.tests.get(name) !== "passed");
-  }
-  async function judgeRuns(tests: RunTests, times: readonly number[], scope?: TestScope) {
-    for (const time of times) {
-      const next = time === start && !scope ? first : await runSuite(tests, tree, time, scope);
+  async function findDifference(from: number, scope?: TestScope): Promise<TestVerdict | null> {
+    for (let time = from; time <= runs; time += 1) {
+      const next = await runSuite(tests, tree, time, scope);
       if (next.kind !== "ran")
         return testVerdict("inconclusive", `in run ${time}, ${next.because}`, 0);
-      const failing = shortList(failingIn(next, tests));
-      if (failing === "") continue;
-      return testVerdict("failed", `runs of the same tree differ in its own tests: ${failing}`, 0);
+      const differing = shortList(names.filter((name) => statusIn(next, name) !== "passed"));
+      if (differing === "") continue;
+      const because = `runs of the same tree differ in its own tests: ${differing}`;
+      return testVerdict("failed", because, 0);
     }
     return null;
   }
-  const verdict = await judgeRuns(own.run, numbersFrom(start, last));
-  if (verdict?.verdict !== "failed") return verdict ?? { names, runs };
-
-  // A test that needs the other files fails every time without them, and a flaky one does not.
-  const fails = async (time: number) => (await judgeRuns(own.run, [time])) !== null;
-  const needsOthers = own.kind !== "all" && (await fails(1)) && (await fails(2));
+  const hasVaried = failIn(once) ? tests === own : failIn(control);
+  if (!hasVaried) {
+    // Where the suite runs only in part, that may be the very job of their own files.
+    const isOwnJob =
+      tests === own && apart?.kind === "ran" && apart.ran.tests.size < suite.tests.size;
+    const passes = 1 + Number(isOwnJob) + Number(passIn(control, names));
+    const first = await findDifference(passes + 1);
+    if (first?.verdict !== "failed") return first ?? names;
+  }
   // Other jobs may have been the cause, so the count starts again without them.
-  const again = await judgeRuns(needsOthers ? whole : own.run, numbersFrom(1, runs), "whole alone");
-  return again ?? { names, runs };
+  return (await findDifference(1, "whole alone")) ?? names;
 }
-
-const numbersFrom = (first: number, last: number): readonly number[] =>
-  Array.from({ length: last - first + 1 }, (_, i) => first + i);
 
 export const flakyNote = ({ flaky }: Baseline): string =>
   flaky.length === 0

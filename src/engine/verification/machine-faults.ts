@@ -59,7 +59,7 @@ function strainIn(outcome: EndedOutcome, byExitCode: boolean): string | null {
 }
 
 /** @param cause continues "the tests". */
-const machineFault = (cause: string): OutsideError =>
+export const machineFault = (cause: string): OutsideError =>
   lastingError(
     `even without any change, the tests ${cause}. No solution is at fault, and all are kept. ` +
       "Retry when the machine has more room, or start a new run with a higher " +

@@ -4,9 +4,7 @@ import { tailOf } from "../../core/verify/test-baseline.ts";
 import { withPlantedFault } from "../../core/verify/test-report.ts";
 import type { Tree } from "../../core/tree.ts";
 import { passingError } from "../ports.ts";
-import type { ChosenTests } from "./chosen-tests.ts";
 import { requireRan, type RunSandbox } from "./sandbox.ts";
-import type { RunTests } from "./suite-run.ts";
 
 interface Sides {
   readonly base: Tree;
@@ -26,24 +24,12 @@ export async function findBrokenInstall({ base, tree }: Sides, sandbox: RunSandb
   return `the install fails with the change: ${because}\n${tailOf(output, 1200)}`.trim();
 }
 
-/**
- * @param ways to test the change. Only the test command itself can show that it is blind.
- * @returns a refusal if a planted fault turns the base's tests red, and not the change's.
- */
-export async function findBlindTests(
-  { base, tree }: Sides,
-  command: string,
-  sandbox: RunSandbox,
-  ways: readonly ChosenTests[],
-) {
-  // With all code broken, even a whole suite ends early.
-  const tests: RunTests =
-    ways.find(({ kind }) => kind === "files")?.run ??
-    ((broken, time) => sandbox.chosenTests(null, broken, time, "part built"));
+/** @returns a refusal if a planted fault turns the base's tests red, and not the change's. */
+export async function findBlindTests({ base, tree }: Sides, command: string, sandbox: RunSandbox) {
   // A script that the change runs in place of the tests would fail only by its own planted fault.
   async function staysGreen(side: Tree): Promise<boolean> {
     const broken = withPlantedFault(side, [command, ...addedRecipeLines(base, tree)].join("\n"));
-    const outcome = requireRan(await tests(broken, 1, "part built"));
+    const outcome = requireRan(await sandbox.tests(broken, 1, "part built"));
     return outcome.kind === "finished" && outcome.code === 0;
   }
   const isBlind = hasOwnRecipe(base, tree) && (await staysGreen(tree)) && !(await staysGreen(base));

@@ -4,10 +4,8 @@ import { assert, ok } from "../../core/kernel.ts";
 import { isSingle, mergedBaseOf } from "../../core/pull-request/state.ts";
 import { recipeForTree } from "../../core/verify/recipe-for-tree.ts";
 import { testTermsOf } from "../../core/run/base-tests.ts";
-import type { JobKind } from "../../core/run/jobs.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
-import { withJunitFiles } from "../../core/test-output/junit.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { samplePart, withoutSetAside } from "../../core/verify/affected-tests.ts";
 import type {
@@ -17,7 +15,6 @@ import type {
   SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
 import {
-  chosenTestsLimitMs,
   commandLimitMs,
   slowerMax,
   slowMachineFactor,
@@ -28,13 +25,11 @@ import { plannedStartOf } from "../../features/application/engine/start.ts";
 import { withApplicationOf } from "../../features/application/model.ts";
 import { applicationOf } from "../../features/application/run.ts";
 import { Aborted } from "../loop/loaded-run.ts";
-import type { TimeJobs } from "../loop/timed-sandbox.ts";
 import { approvedManifestsFor } from "../tree/installed-trees.ts";
 import type { Trees } from "../tree/trees.ts";
 import { openJobOutcomes, processKey } from "./job-outcomes.ts";
 import { withoutMachineFaults } from "./machine-faults.ts";
 import {
-  asPart,
   baseProject,
   isAlone,
   isPart,
@@ -53,8 +48,6 @@ interface JobUse {
   readonly owner: number | null;
   readonly scope: TestScope;
   readonly isCommand?: boolean;
-  readonly kind: JobKind;
-  readonly timed: TimeJobs;
   /** Called for each start of the job. It counts those of the whole suite. */
   readonly tested: () => void;
   readonly metLimit: (limitMs: number) => void;
@@ -96,7 +89,6 @@ export function openRunSandboxes(
   tested: () => void,
   signal?: AbortSignal,
   metLimit?: JobUse["metLimit"],
-  timed?: TimeJobs,
 ) => ActionSandbox {
   const outcomes = openJobOutcomes();
 
@@ -123,10 +115,7 @@ export function openRunSandboxes(
     const outcome = outcomes.once(job, { time, isBase, isCommand, owner }, () => {
       isOwn = true;
       use.tested();
-      return start(
-        use.timed(sandbox, use.kind),
-        mayReuseOutcome ? { ...job, mayReuseOutcome } : job,
-      );
+      return start(sandbox, mayReuseOutcome ? { ...job, mayReuseOutcome } : job);
     });
     return outcome.catch((error: unknown) => {
       // The job may belong to other work, whose end does not concern this caller.
@@ -167,7 +156,7 @@ export function openRunSandboxes(
     });
   }
 
-  return (run, tested, signal, metLimit = () => {}, timed = (box) => box) => {
+  return (run, tested, signal, metLimit = () => {}) => {
     const owner = run.started.repository?.id ?? null;
     const { test: command } = commandsOf(run);
     const { limits } = run.started.config;
@@ -178,12 +167,7 @@ export function openRunSandboxes(
       scope,
       tested: isWhole ? tested : () => {},
       metLimit,
-      kind: isWhole ? "suite" : "tests",
-      timed,
     });
-    const asCommand = (kind: JobKind): JobUse => ({ ...of("part"), isCommand: true, kind });
-    const prepare = async (project: SandboxProject) =>
-      (sandbox && (await timed(sandbox, "install").prepare?.(project, signal))) ?? nothingPrepared;
     const testMs = testLimitMs(limits, test);
     const commandMs = commandLimitMs(limits);
     async function recipeOf(tree: Tree) {
@@ -209,7 +193,7 @@ export function openRunSandboxes(
     const toolchains = [...new Set(run.plan.units.flatMap((unit) => unit.toolchains ?? []))];
     const planned = toolchains[0] && { toolchains };
     const probe: SceneSite["run"] = (job, time) =>
-      runOnce({ ...job, signal }, time, asCommand("scene"));
+      runOnce({ ...job, signal }, time, { ...of("part"), isCommand: true });
     const own: ActionSandbox = {
       probe,
       async scriptOf(tree) {
@@ -222,26 +206,20 @@ export function openRunSandboxes(
       },
       async install(tree) {
         const project = await projectOf?.(run, tree);
-        return project ? prepare(project) : nothingPrepared;
+        return (project && (await sandbox?.prepare?.(project, signal))) ?? nothingPrepared;
       },
-      async tests(tree, time, scope = "change", base) {
+      async tests(tree, time, scope = "change", base, stop) {
         if (command === null) throw noSandboxError();
-        const jobOn = (one: Tree) => testJob(command, one, scope);
+        const jobOn = async (one: Tree) => ({
+          ...(await testJob(command, one, scope)),
+          ...(stop && { signal: signal ? AbortSignal.any([signal, stop]) : stop }),
+        });
         const [job, byExitCode] = [await jobOn(tree), test?.byExitCode ?? false];
         const suite = base && { job, base: await jobOn(base), byExitCode, limitMs: testMs };
         const use = of(scope);
         const outcome = await (suite ? runFairly(suite, time, use) : runOnce(job, time, use));
         if (suite && scope === "change" && time === 1) await outcomes.passOn(job, suite.base);
         return byExitCode ? { ...outcome, byExitCode } : outcome;
-      },
-      async chosenTests(named, tree, time, scope) {
-        if (command === null) throw noSandboxError();
-        const job = {
-          ...(await testJob(command, tree, asPart(scope))),
-          ...(named !== null && { command: withJunitFiles(named) }),
-          limitMs: chosenTestsLimitMs(limits, test, run.baseTests.findings?.buildMs),
-        };
-        return runOnce(job, time, of("part"));
       },
       async knownTests(base) {
         const outcome =
@@ -262,7 +240,7 @@ export function openRunSandboxes(
         const usualMs = limits.scriptSeconds * 1000 + 2 * (run.baseTests.findings?.buildMs ?? 0);
         const limitMs = isPatient ? slowMachineFactor * usualMs : usualMs;
         const build = isUnbuilt ? { setup: run.started.config.setup } : { buildsOnDemand: true };
-        const use = asCommand("script");
+        const use = { ...of("part"), isCommand: true };
         const terms = { ...(await shared(job.tree, installsFrom)), ...build, limitMs };
         return runOnce(
           { ...(job.programs?.includes("shell") && planned), ...job, ...terms },
@@ -284,10 +262,7 @@ export function openRunSandboxes(
           ...terms,
           printsReport: true,
         });
-        const use: JobUse = {
-          ...of("part", command === test?.script?.whole?.command),
-          kind: "check",
-        };
+        const use = of("part", command === test?.script?.whole?.command);
         if (!base) return runOnce(await jobOn(tree), time, use);
         const suite = {
           job: await jobOn(tree),
@@ -313,7 +288,7 @@ export function openRunSandboxes(
           application &&
           withApplicationOf(from, job.project, application, run.started.config);
         return leaveOutSetAside(
-          await runJob(timed(sandbox, "shell"), {
+          await runJob(sandbox, {
             ...job,
             ...planned,
             ...(project && { project }),
@@ -325,18 +300,18 @@ export function openRunSandboxes(
       release: async (workspace) => sandbox?.release?.(workspace),
       async generate({ isBase, time = 1, ...job }) {
         const whole = { ...(await shared(job.tree)), ...job, workspace: { name: null } };
-        const use: JobUse = { ...of(isBase ? "base" : "part", false), kind: "generator" };
+        const use = of(isBase ? "base" : "part", false);
         return runOnce({ ...whole, limitMs: commandMs }, time, use);
       },
       async online(job, from) {
         const whole = { ...(await shared(from)), ...job, setup: null, limitMs: commandMs };
-        return runOnce(whole, 1, asCommand("install"));
+        return runOnce(whole, 1, { ...of("part"), isCommand: true });
       },
-      prove: (job) => runOnce({ ...job, signal }, 1, { ...of("part"), kind: "prover" }),
+      prove: (job) => runOnce({ ...job, signal }, 1, of("part")),
       trials: {
-        run: (job) => runOnce({ ...job, signal }, 1, { ...of("base"), kind: "baseTests" }),
-        probe: (job) => runOnce({ ...job, signal }, 1, { ...of("part"), kind: "trial" }),
-        prepare,
+        run: (job) => runOnce({ ...job, signal }, 1, of("base")),
+        probe: (job) => runOnce({ ...job, signal }, 1, of("part")),
+        prepare: async (project) => (await sandbox?.prepare?.(project, signal)) ?? nothingPrepared,
       },
       forget(which) {
         if (which === undefined) doubted.add(owner);

@@ -33,17 +33,16 @@ export type TestOutcome = SandboxOutcome & { readonly byExitCode?: boolean };
 
 /** `time` counts the runs of the same thing from 1. Both throw OutsideError without a sandbox. */
 export interface RunSandbox {
-  /** @param base with it, a fault of the machine is retried, or thrown as an OutsideError. */
-  tests(tree: Tree, time: number, scope?: TestScope, base?: Tree): Promise<TestOutcome>;
   /**
-   * Some tests, within a short limit. Reaching it is no fault of the machine, and is not retried.
-   * @param command an agent's; null for the test command, on a tree without other test files.
+   * @param base with it, a fault of the machine is retried, or thrown as an OutsideError.
+   * @param stop ends the run early, which then throws Aborted.
    */
-  chosenTests(
-    command: string | null,
+  tests(
     tree: Tree,
     time: number,
-    scope: TestScope,
+    scope?: TestScope,
+    base?: Tree,
+    stop?: AbortSignal,
   ): Promise<TestOutcome>;
   /** The outcome of the whole suite on a commit, if this process has it. It starts no job. */
   knownTests?(base: Tree): Promise<TestOutcome | null>;
@@ -100,19 +99,21 @@ export interface TrialSandbox extends Sandbox {
 /** The sandbox whose tests run without these files, on the base and on a change alike. */
 export const withoutFiles = (sandbox: RunSandbox, deletions: readonly Change[]): RunSandbox => ({
   ...sandbox,
-  tests: (tree, time, scope, base) =>
+  tests: (tree, time, scope, base, stop) =>
     sandbox.tests(
       withChanges(tree, deletions),
       time,
       asPart(scope),
       base && withChanges(base, deletions),
+      stop,
     ),
 });
 
 /** The tests of changes to a base, without faults of the machine. */
 export const testsOn =
-  (sandbox: RunSandbox, base: Tree) => (tree: Tree, time: number, scope?: TestScope) =>
-    sandbox.tests(tree, time, scope ?? (tree === base ? "base" : "change"), base);
+  (sandbox: RunSandbox, base: Tree) =>
+  (tree: Tree, time: number, scope?: TestScope, stop?: AbortSignal) =>
+    sandbox.tests(tree, time, scope ?? (tree === base ? "base" : "change"), base, stop);
 
 /** Equal for jobs that run the same thing. */
 export function jobKey(job: SandboxJob, identify = treeDigest): string {

@@ -1,6 +1,7 @@
 // One run of the tests in a verification, and the candidate and verdict that its steps share.
 import type { EventOf } from "../../core/run/event.ts";
-import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
+import type { Change, Path, Tree } from "../../core/tree.ts";
+import { withoutCases, type Omission } from "../../core/verify/affected-tests.ts";
 import type { Baseline } from "../../core/verify/test-baseline.ts";
 import type { ReportWithCode } from "../../core/verify/forged-reports.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
@@ -17,10 +18,8 @@ export interface Candidate {
   readonly tree: Tree;
   /** Paths that the unit's test author wrote, and names of new tests that must run. */
   readonly elected: { readonly paths: readonly Path[]; readonly names: readonly string[] };
-  /** The command that its author has named for those tests. The names come from its report. */
-  readonly testCommand?: string | undefined;
-  /** The test files that its brief names. */
-  readonly plannedTests?: readonly string[] | undefined;
+  /** The elected paths without which its code has to pass the existing tests too. */
+  readonly authored?: readonly Path[] | undefined;
   /** Existing tests that the brief lets the elected ones replace. */
   readonly outdated: readonly string[];
   /** How often its own tests must pass before they are trusted; at least 1. */
@@ -28,8 +27,12 @@ export interface Candidate {
   /** The gate asks a person if no test runs, so that does not keep it from passing. */
   readonly mayLackTests?: boolean;
   readonly script?: ScriptCheck | undefined;
-  /** The deletions that leave the test files which hold these tests. */
-  readonly narrow?: (names: readonly string[]) => readonly Change[];
+  /** The existing test files that its tries ran; absent if they ran all. */
+  readonly near?: readonly string[] | undefined;
+  /** The deletions that leave these test files, and those that hold these tests. */
+  readonly narrow?: (paths: readonly string[], names: readonly string[]) => readonly Omission[];
+  /** The cases of its own files that the control and the repeats do without. */
+  readonly untouched?: readonly Omission[];
 }
 
 export type TestVerdict = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;
@@ -45,16 +48,21 @@ export const testVerdict = (
 });
 
 /** Runs the test command on a tree, for the first time (1) or again; see `RunSandbox.tests`. */
-export type RunTests = (tree: Tree, time: number, scope?: TestScope) => Promise<TestOutcome>;
+export type RunTests = (
+  tree: Tree,
+  time: number,
+  scope?: TestScope,
+  stop?: AbortSignal,
+) => Promise<TestOutcome>;
 
 /** The same tests without some of their files; null where none is deleted. */
 export const testsWithout = (
   tests: RunTests,
-  deletions: readonly Change[] = [],
+  deletions: readonly Omission[] = [],
 ): RunTests | null =>
   deletions.length === 0
     ? null
-    : (tree, time, scope) => tests(withChanges(tree, deletions), time, asPart(scope));
+    : (tree, time, scope) => tests(withoutCases(tree, deletions), time, asPart(scope));
 
 export interface SuiteRun {
   readonly kind: "ran";
@@ -62,7 +70,7 @@ export interface SuiteRun {
   readonly output: string;
 }
 
-type SuiteOutcome =
+export type SuiteOutcome =
   | SuiteRun
   | { readonly kind: "limit"; readonly because: string }
   | Extract<SandboxOutcome, { readonly kind: "unavailable" }>;

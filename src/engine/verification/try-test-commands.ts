@@ -10,6 +10,7 @@ import {
   partWith,
   samplePart,
   suiteFilesIn,
+  withoutCases,
   withoutSetAside,
 } from "../../core/verify/affected-tests.ts";
 import {
@@ -309,9 +310,9 @@ async function staysRedWithBuild(last: Trial | undefined, next: TestCommand, sea
   if (!last || !hasPassingTests(last) || !next.build || next.command !== last.test.command)
     return false;
   const [job, red] = [jobOf(next, search), namesWith(last.report, "failed")];
-  const deletions = deletionsToNarrow({ base: job.tree, tree: job.tree }, red, job.command);
+  const deletions = deletionsToNarrow({ base: job.tree, tree: job.tree }, [], red, job.command);
   if (deletions.length === 0) return false;
-  const part = { ...job, tree: withChanges(job.tree, deletions) };
+  const part = { ...job, tree: withoutCases(job.tree, deletions) };
   const outcome = await (search.sandbox.probe?.(part) ?? search.sandbox.run(part));
   if (outcome.kind !== "finished") return false;
   const { complete, tests } = trialOf(next, outcome).report;

@@ -1,17 +1,26 @@
 // Verifies a change: runs the tests on the base and on the change, and compares results by name.
+import { without } from "../../core/kernel.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { hasProvers } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
-import { endsWithTestName, statusesOf, type TestReport } from "../../core/test-output/reader.ts";
+import { endsWithTestName, type TestReport } from "../../core/test-output/reader.ts";
 import { withChanges, type Path, type Tree } from "../../core/tree.ts";
 import {
   deletionsToNarrow,
-  filesWithCases,
   partFor,
   partRunOf,
+  slowCases,
+  suiteFilesIn,
+  testsNear,
+  tryMsMax,
+  withNearestReaders,
+  withoutCases,
+  untouchedCases,
+  type Omission,
   type SuitePart,
+  type TimedSuite,
 } from "../../core/verify/affected-tests.ts";
 import {
   judgeTestReport,
@@ -22,6 +31,8 @@ import {
   baselineOf,
   casesOf,
   errorsOf,
+  isFailedGroup,
+  isOutdated,
   retiredIn,
   tailOf,
   withTestsSetAside,
@@ -30,21 +41,21 @@ import {
 import {
   controlTree,
   isControlTest,
-  restoreProtectedFiles,
   mayPrintReport,
+  restoreProtectedFiles,
   seesFailure,
 } from "../../core/verify/forged-reports.ts";
-import { hasOwnRecipe } from "../../core/verify/own-recipe.ts";
-import { comparableReport } from "../../core/verify/ported-tests.ts";
-import { exitCodeRunner } from "../../core/verify/test-report.ts";
+import { comparableReport, portsTests } from "../../core/verify/ported-tests.ts";
+import { exitCodeRunner, readOutcome, readTimes } from "../../core/verify/test-report.ts";
+import { isLongSuite, partLimitMs } from "../../core/verify/time-limits.ts";
 import { namesWith } from "../../core/verify/usable-test-command.ts";
 import {
   firstCitingTests,
   requirementsCitedIn,
 } from "../../features/specification/model/section.ts";
 import { changesBetween } from "../tree/merge.ts";
-import { chooseTests, type ChosenTests } from "./chosen-tests.ts";
-import { flakyNote, repeatAlone, repeatNewTests } from "./flaky-test-reruns.ts";
+import { withoutPrepared } from "../tree/trees.ts";
+import { flakyNote, repeatAlone, repeatNewTests, repeatsOfWinner } from "./flaky-test-reruns.ts";
 import { findBlindTests, findBrokenInstall } from "./own-recipe.ts";
 import { checksFor, findBrokenCheck } from "./recipe-checks.ts";
 import { allEnded, testsOn, withoutFiles, type RunSandbox } from "./sandbox.ts";
@@ -55,40 +66,46 @@ import {
   type Candidate,
   type ComparedRuns,
   type RunTests,
+  type SuiteOutcome,
   type SuiteRun,
   type TestVerdict,
 } from "./suite-run.ts";
 import { findBrokenStep } from "./test-script.ts";
+
+type TreeChange = Pick<Candidate, "base" | "tree">;
 
 /** What a verification records, without the unit and the commit that it is about. */
 export type Judgement = Omit<EventOf<"verified">, "kind" | "at" | "unit" | "attempt" | "onto">;
 
 /**
  * Judges a candidate by the base's tests and its own elected ones; protected files come from the
- * base. A pass needs the whole suite, which runs once unless a test fails. A pass is
+ * base. A pass needs the whole suite, which runs once unless its result is in doubt. A pass is
  * checked further: the elected tests must pass in every repeat, the report must change when failing
  * tests are added, and the rest of the test script must pass as it does on the base.
  * Throws OutsideError if the sandbox fails while tests are repeated.
- * @param own the ways to run only the candidate's tests, for the repeats and the added ones.
  */
-export async function judgeCandidate(
-  candidate: Candidate,
-  given: RunTests,
-  own: readonly ChosenTests[],
-): Promise<Judgement> {
-  const { base, elected } = candidate;
+export async function judgeCandidate(candidate: Candidate, given: RunTests): Promise<Judgement> {
+  const { base, elected, near } = candidate;
   const { tree, restored } = protectedTreeOf(candidate);
-  const tests: RunTests = (of, time, scope) =>
-    given(of, time, scope ?? (of === base ? "base" : "change"));
+  const tests: RunTests = (of, time, scope, stop) =>
+    given(of, time, scope ?? (of === base ? "base" : "change"), stop);
   const known = await runSuite(tests, base, 1);
   const isCut = known.kind === "ran" && !known.ran.complete;
   const before = isCut ? await runSuite(tests, base, 1, "whole alone") : known;
   if (before.kind !== "ran")
     return testVerdict("inconclusive", `on the base, ${before.because}`, 0);
-  const runs = await compareWithBase(candidate, tree, before, tests);
-  const triesRanAll = own[0]?.kind === "all";
+  const omitted = omittedInControl(candidate, before);
+  const compared = compareWithBase(candidate, tree, before, tests);
+  const passes = compared.then(
+    (one) => "result" in one && one.result.kind === "passed",
+    () => false,
+  );
+  const [runs, first] = await allEnded([
+    compared,
+    restored.length > 0 ? null : runControlBeside(passes, tree, tests, omitted),
+  ]);
   const missed = (judged: TestVerdict): Judgement =>
-    !triesRanAll && restored.length === 0 && judged.verdict === "failed"
+    near && restored.length === 0 && judged.verdict === "failed"
       ? { ...judged, missed: true }
       : judged;
   if ("verdict" in runs) return missed(runs);
@@ -98,15 +115,13 @@ export async function judgeCandidate(
   if (named === 0 && after.ran.complete) return judgeWithoutTests(candidate, tree, runs);
   if (result.kind !== "passed") return missed(explainRefusal(result, baseline, after));
 
-  if (addsUnrunTests(candidate, runs)) {
-    const because = "the test command runs none of the new tests: name and place them like others";
-    return missed(testVerdict("failed", because, after.ran.tests.size));
-  }
+  const control =
+    omitted.length === 0 || showsAddedTests(first) ? first : await runControl(tree, tests);
   const { fresh } = casesOf(baseline, after.ran);
-  const controlled = mayPrintReport(base, tree) ? [{ kind: "all", run: tests } as const] : own;
+  const own = testsWithout(tests, omittedBeside(elected.paths, fresh, candidate, before));
   const [steady, doubt, broken] = await allEnded([
-    repeatNewTests({ tree, names: fresh, runs: candidate.runs }, own[0], tests),
-    doubtReport({ base, tree }, runs, controlled),
+    repeatNewTests({ ...candidate, tree, suite: after.ran, control }, fresh, tests, own),
+    doubtReport(control, runs, base, tests),
     candidate.script && findBrokenStep(candidate.script, base, tree, before.ran.code !== 0),
   ]);
   if ("verdict" in steady)
@@ -117,7 +132,7 @@ export async function judgeCandidate(
   const red = [...baseline.flaky, ...namesWith(after.ran, "failed")];
   return {
     ...passed,
-    ...(steady.names.length > 0 && { own: { ...steady, names: limitNames(steady.names) } }),
+    ...(steady.length > 0 && { own: { names: limitNames(steady), runs: candidate.runs } }),
     ...(red.length > 0 && { red: limitNames(red) }),
     ...(runs.gone.length > 0 && { gone: runs.gone.slice(0, goneMax).map(clipName) }),
   };
@@ -126,11 +141,22 @@ export async function judgeCandidate(
 const protectedTreeOf = ({ base, prepared = [], tree, elected }: Candidate) =>
   restoreProtectedFiles(prepared[0] ? withChanges(base, prepared) : base, tree, elected.paths);
 
-/** An agent's command may run a new file that the repository's own command does not collect. */
-function addsUnrunTests({ base, tree, testCommand }: Candidate, { before, after }: ComparedRuns) {
-  if (!testCommand || after.ran.runner === exitCodeRunner || hasOwnRecipe(base, tree)) return false;
-  const hasNewName = [...after.ran.tests.keys()].some((name) => !before.ran.tests.has(name));
-  return !hasNewName && filesWithCases(tree).length > filesWithCases(base).length;
+/** What a run of only these files leaves out. Of the slow cases, the named ones stay. */
+function omittedBeside(
+  paths: readonly string[],
+  names: readonly string[],
+  { tree, narrow, untouched = [] }: Candidate,
+  { ran, output }: SuiteRun,
+): readonly Omission[] {
+  if (!narrow || paths.length === 0) return [];
+  const slow = ran.runner === exitCodeRunner ? [] : slowCases(tree, output, names);
+  return [...narrow(paths, []), ...slow, ...untouched];
+}
+
+function omittedInControl(candidate: Candidate, before: SuiteRun): readonly Omission[] {
+  const { base, tree, elected, near = [] } = candidate;
+  if (mayPrintReport(base, tree)) return [];
+  return omittedBeside([...elected.paths, ...near], elected.names, candidate, before);
 }
 
 function passingVerdict({ after, baseline }: ComparedRuns): TestVerdict {
@@ -194,9 +220,9 @@ async function compareWithBase(
       ? { ...first, result }
       : compareWithBase(candidate, tree, before, tests, "whole alone");
   }
-  const own = testsWithout(tests, narrow?.(names));
+  const own = testsWithout(tests, narrow?.([], names));
   const doubt = { base, tree, names, report: after.ran, output: after.output, all: tests, own };
-  const baseline = withTestsSetAside(first.baseline, await repeatAlone(doubt));
+  const baseline = withTestsSetAside(first.baseline, await repeatAlone(doubt, repeatsOfWinner));
   return { ...first, baseline, result: verdictAgainst(candidate, baseline, after) };
 }
 
@@ -215,13 +241,8 @@ const limitNames = (names: readonly string[]): readonly string[] =>
 const retiredBy = ({ elected, outdated }: Candidate, base: TestReport, { ran }: SuiteRun) =>
   elected.paths.length === 0 ? [] : retiredIn(base, ran, outdated);
 
-function verdictAgainst(candidate: Candidate, base: Baseline, after: SuiteRun): ReportVerdict {
-  // An agent's command may spell the names of tests in another way than the suite does.
-  const required = candidate.elected.names.filter(
-    (name) => !candidate.testCommand || statusesOf(after.ran.tests, name).length > 0,
-  );
-  return judgeTestReport(base, after.ran, required, retiredBy(candidate, base, after));
-}
+const verdictAgainst = (candidate: Candidate, base: Baseline, after: SuiteRun): ReportVerdict =>
+  judgeTestReport(base, after.ran, candidate.elected.names, retiredBy(candidate, base, after));
 
 type Refusal = Exclude<ReportVerdict, { readonly kind: "passed" }>;
 
@@ -253,17 +274,24 @@ function refuseProtectedFiles(
 /**
  * The tests near a change, where the whole suite is too long; null where the whole suite runs.
  * @param affected test files; null where any may be.
+ * @param limitMs how long they may take, if that is less than a verification allows.
  */
-function partOf(
+export function partOf(
   { baseTests: { findings }, started }: Run,
-  { base, tree }: Candidate,
+  { base, tree }: TreeChange,
   affected: readonly string[] | null,
+  required: readonly Path[] = [],
+  limitMs = Infinity,
 ): SuitePart | null {
   if (!findings?.test.part) return null;
-  const changed = changesBetween(base, tree).map(({ path }) => path);
-  const { command, part } = findings.test;
-  const suite = { command, folder: started.project?.path, charsMax: part.charsMax };
-  return partFor({ base, tree, changed }, affected, suite);
+  const changed = [...changesBetween(base, tree).map(({ path }) => path), ...required];
+  const { command, part, time } = findings.test;
+  const share = Math.min(1, limitMs / partLimitMs(time?.limitMs ?? Infinity));
+  return partFor({ base, tree, changed }, affected, {
+    command,
+    folder: started.project?.path,
+    charsMax: share * part.charsMax,
+  });
 }
 
 /** Judges a candidate by the tests, and by the recipe's type checks and linters. */
@@ -275,14 +303,14 @@ export async function judgeWithinLimit(
 ): Promise<Judgement> {
   const uninstalled = await findBrokenInstall(candidate, sandbox);
   if (uninstalled) return testVerdict("failed", uninstalled, 0);
-  const { base, tree, outdated, elected, plannedTests = [], testCommand: command } = candidate;
+  const { base, tree, outdated, authored } = candidate;
   const { kept, dropped } = checksFor(run, candidate, outdated);
-  const files = [...elected.paths, ...plannedTests];
-  const own = chooseTests(run, sandbox, { base, tree, files, command });
+  // Tests that were ported cannot run without their author's edits.
+  const ported = { ...candidate, authored: portsTests(base, tree) ? [] : authored };
   const [judged, ...problems] = await allEnded([
-    judgeByTests(run, candidate, own, sandbox, affected),
+    judgeByTests(run, ported, sandbox, affected),
     findBrokenCheck(kept, base, tree, sandbox),
-    findBlindTests(candidate, commandsOf(run).test ?? "", sandbox, own),
+    findBlindTests(candidate, commandsOf(run).test ?? "", sandbox),
   ]);
   if (judged.verdict !== "passed") return judged;
   const problem = problems.find((one) => one !== null);
@@ -295,61 +323,203 @@ export async function judgeWithinLimit(
 async function judgeByTests(
   run: Run,
   given: Candidate,
-  own: readonly ChosenTests[],
   sandbox: RunSandbox,
   affected: readonly string[] | null,
 ): Promise<Judgement> {
-  const test = run.baseTests.findings?.test;
-  const candidate: Candidate = {
+  const candidate = {
     ...given,
-    testCommand: own[0]?.kind === "command" ? given.testCommand : undefined,
-    mayLackTests: test?.time !== undefined && !hasProvers(run.started),
-    narrow: (names) =>
-      test?.byExitCode ? [] : deletionsToNarrow(given, names, commandsOf(run).test ?? ""),
+    mayLackTests: run.baseTests.findings?.test.time !== undefined && !hasProvers(run.started),
+    untouched: untouchedCasesIn(run, given, given.outdated),
   };
+  const { base } = candidate;
   const part = partOf(run, candidate, affected);
-  const tests = testsOn(part ? withoutFiles(sandbox, part.deletions) : sandbox, given.base);
-  const judged = await judgeCandidate(candidate, tests, own);
+  const narrow = narrowingOf(run, candidate);
+  if (part === null) {
+    const near = (await testsNearIn(run, candidate, affected, sandbox)) ?? undefined;
+    const judged = await judgeCandidate({ ...candidate, narrow, near }, testsOn(sandbox, base));
+    if (judged.verdict !== "passed") return judged;
+    const hidden = await findHiddenFailure(run, candidate, affected, sandbox);
+    if (hidden) return hidden;
+    const files = run.baseTests.findings?.test.setAside;
+    return files ? { ...judged, red: [...files, ...(judged.red ?? [])] } : judged;
+  }
+  const inPart = withoutFiles(sandbox, part.deletions);
+  const judged = await judgeCandidate({ ...candidate, narrow }, testsOn(inPart, base));
   if (judged.verdict !== "passed") return judged;
-  if (part) return { ...judged, part: partRunOf(part) };
-  return test?.setAside ? { ...judged, red: [...test.setAside, ...(judged.red ?? [])] } : judged;
+  // The tries have run the part without the author's edits, except for the untouched cases.
+  const hidden =
+    candidate.untouched[0] && (await findHiddenFailure(run, candidate, affected, inPart));
+  return hidden ?? { ...judged, part: partRunOf(part) };
 }
 
 /**
- * The control of a verification: the candidate's own tests with failing ones added. A report that
- * stays the same is forged. An agent's command may select single cases, so its files run next.
- * @returns null if the change's report can be believed.
+ * The whole suite sees a fixture or helper only as edited, which could hide what the code breaks.
+ * So its readers and the nearer tests also run without their author's edits. In a short suite, the
+ * tries do that.
+ * @returns null if they pass, or if no fixture is edited.
  */
-async function doubtReport(
-  { base, tree }: Pick<Candidate, "base" | "tree">,
-  { before, after }: ComparedRuns,
-  own: readonly ChosenTests[],
-): Promise<TestVerdict | null> {
-  const [control, last] = [controlTree(tree), own.at(-1)];
-  if (control === null || !last) return null;
-  for (const { kind, run } of own) {
-    const outcome = await runSuite(run, control, 1);
-    if (outcome.kind === "unavailable") return testVerdict("inconclusive", outcome.because, 0);
-    if (outcome.kind === "limit") return null;
-    const isNoticed =
-      kind === "command"
-        ? outcome.ran.code !== 0 || failsAddedTests(outcome)
-        : seesFailure(after.ran, outcome.ran);
-    if (isNoticed) return null;
+async function findHiddenFailure(
+  run: Run,
+  { base, tree: edited, authored = [], outdated, untouched = [] }: Candidate,
+  affected: readonly string[] | null,
+  sandbox: RunSandbox,
+): Promise<Judgement | null> {
+  const files = suiteFilesIn(base);
+  const fixtures = authored.filter((path) => base.has(path) && !files.includes(path));
+  const baseMs = run.baseTests.findings?.test.time?.baseMs ?? 0;
+  if (fixtures.length === 0 || (baseMs <= tryMsMax && !hasSlowTries(run))) return null;
+  const originals = authored.map((path) => ({ path, entry: base.get(path) ?? null }));
+  const [tree, tests] = [withChanges(edited, originals), testsOn(sandbox, base)];
+  const change = withChangedPaths({ base, tree });
+  const suite = { ...(await timedSuiteOf(run, sandbox, base)), editsFixture: true };
+  const near = testsNear(change, affected, suite) ?? [];
+  const narrow = narrowingOf(run, change);
+  // The tries of a suite that cannot be divided have run all of it.
+  if (narrow(fixtures, []).length + untouched.length === 0) return null;
+  const wanted = [...fixtures, ...near, ...untouched.map(({ path }) => path)];
+  const unread = deletionsToNarrow(change, wanted, [], commandsOf(run).test ?? "");
+  // Most of the suite takes about as long as all of it, and is then counted as a full run.
+  const all = (2 * unread.length > files.length && testsWithout(tests, unread)) || tests;
+  const [before, after] = [await runSuite(tests, base, 1), await runSuite(all, tree, 1)];
+  if (before.kind !== "ran") return testVerdict("inconclusive", before.because, 0);
+  if (after.kind === "unavailable") return testVerdict("inconclusive", after.because, 0);
+  const refuse = (because: string): Judgement => ({
+    ...testVerdict("failed", `without the edits of ${shortList(fixtures)}, ${because}`, 0),
+    missed: true,
+  });
+  if (after.kind === "limit") return refuse(after.because);
+  if (!after.ran.complete) {
+    // The cause may be an outdated test, or a file that was left out.
+    const onBase = outdated.length === 0 ? await runSuite(all, base, 1) : null;
+    const isBroken = onBase?.kind === "ran" && onBase.ran.complete;
+    return isBroken ? refuse(`the tests do not run to their end\n${tailOf(after.output)}`) : null;
   }
-  // The command may not run the tests that were added: then the base shows the same.
-  const ofBase = controlTree(base);
-  const other = ofBase && (await runSuite(last.run, ofBase, 1));
+  const { failed } = casesOf(baselineOf(before.ran), after.ran);
+  const names = failed.filter((one) => !isFailedGroup(one, failed) && !isOutdated(one, outdated));
+  const own = testsWithout(all, narrow([], names));
+  const doubt = { base, tree, names, report: after.ran, output: after.output, all, own };
+  const broken = without(names, await repeatAlone(doubt, repeatsOfWinner));
+  if (broken.length === 0) return null;
+  const errors = errorsOf(after.ran, after.output, broken.slice(0, 2)).map(({ error }) => error);
+  return refuse([`existing tests fail: ${shortList(broken)}`, ...errors].join("\n"));
+}
+
+const withChangedPaths = ({ base, tree }: TreeChange) => ({
+  base,
+  tree,
+  changed: changesBetween(base, tree).map(({ path }) => path),
+});
+
+/** The deletions that leave some test files, and those that hold some tests. */
+export const narrowingOf =
+  (run: Run, change: TreeChange): NonNullable<Candidate["narrow"]> =>
+  (paths, names) => {
+    const test = run.baseTests.findings?.test;
+    if (test?.byExitCode) return [];
+    const suite = { baseMs: test?.time?.baseMs ?? 0, folder: run.started.project?.path };
+    const isBounded = paths.length > 0 && suite.baseMs > tryMsMax && !test?.part;
+    const files = isBounded ? withNearestReaders(withChangedPaths(change), paths, suite) : paths;
+    return deletionsToNarrow(change, files, names, commandsOf(run).test ?? "");
+  };
+
+/** Whether the suite is long, or even too long to be run whole. */
+export const hasSlowTries = ({ baseTests: { findings } }: Run): boolean =>
+  isLongSuite(findings?.test) || findings?.test.part !== undefined;
+
+/**
+ * The cases of edited files that a slow suite runs only once, on the winner. They are then just as
+ * they are today. If a fixture is edited too, `findHiddenFailure` runs them without that edit.
+ */
+export function untouchedCasesIn(run: Run, change: TreeChange, outdated: readonly string[]) {
+  if (!hasSlowTries(run) || run.baseTests.findings?.test.byExitCode) return [];
+  return untouchedCases(withChangedPaths(change), [...outdated, commandsOf(run).test ?? ""]);
+}
+
+/**
+ * The whole suite's outcome on a base, for work that can do without it. A long suite is not started
+ * for that, as it would be after a restart or on a branch that has moved.
+ */
+export async function testBaseIfQuick(run: Run, sandbox: RunSandbox, today: Tree) {
+  const base = withoutPrepared(today);
+  return isLongSuite(run.baseTests.findings?.test)
+    ? ((await sandbox.knownTests?.(base)) ?? null)
+    : testsOn(sandbox, base)(base, 1);
+}
+
+/** What is known of how long each test file takes. */
+export async function timedSuiteOf(run: Run, sandbox: RunSandbox, base: Tree): Promise<TimedSuite> {
+  const baseMs = run.baseTests.findings?.test.time?.baseMs;
+  const known = baseMs === undefined ? null : await testBaseIfQuick(run, sandbox, base);
+  const suite = { baseMs, folder: run.started.project?.path };
+  if (known?.kind !== "finished") return suite;
+  const report = readOutcome(known);
+  return { ...suite, names: [...report.tests.keys()], times: readTimes(report, known.output) };
+}
+
+/** The existing test files that a try runs for a change; null for the whole suite. */
+export async function testsNearIn(
+  run: Run,
+  change: TreeChange,
+  affected: readonly string[] | null,
+  sandbox: RunSandbox,
+  terms: Pick<TimedSuite, "editsFixture" | "sharedBy"> = {},
+) {
+  if (run.baseTests.findings?.test.byExitCode) return null;
+  const suite = await timedSuiteOf(run, sandbox, change.base);
+  return testsNear(withChangedPaths(change), affected, { ...suite, ...terms });
+}
+
+// The control of a verification: the tests with failing ones added. A report that stays the same
+// is forged.
+
+/** Otherwise a control of only some files says nothing. */
+const showsAddedTests = (outcome: SuiteOutcome | null): boolean =>
+  outcome?.kind === "ran" && namesWith(outcome.ran, "failed").some(isControlTest);
+
+/** @returns null where no test can be added. */
+async function runControl(
+  tree: Tree,
+  tests: RunTests,
+  omitted: readonly Omission[] = [],
+): Promise<SuiteOutcome | null> {
+  const isPart = omitted.length > 0;
+  const control = controlTree(isPart ? withoutCases(tree, omitted) : tree);
+  return control && runSuite(tests, control, 1, isPart ? "part" : undefined);
+}
+
+/**
+ * Runs the control beside the suite. Only a pass has to be checked, so anything else stops it.
+ * @param passes whether the suite passes; never rejects.
+ */
+async function runControlBeside(
+  passes: Promise<boolean>,
+  tree: Tree,
+  tests: RunTests,
+  omitted: readonly Omission[],
+): Promise<SuiteOutcome | null> {
+  const needless = new AbortController();
+  void passes.then((hasPassed) => hasPassed || needless.abort());
+  const stoppable: RunTests = (of, time, scope) => tests(of, time, scope, needless.signal);
+  return runControl(tree, stoppable, omitted).catch((error: unknown) => {
+    if (needless.signal.aborted) return null;
+    throw error;
+  });
+}
+
+/** @returns null if the change's report can be believed. */
+async function doubtReport(
+  control: SuiteOutcome | null,
+  { before, after }: ComparedRuns,
+  base: Tree,
+  tests: RunTests,
+): Promise<TestVerdict | null> {
+  if (control === null || control.kind === "limit") return null;
+  if (control.kind === "unavailable") return testVerdict("inconclusive", control.because, 0);
+  if (seesFailure(after.ran, control.ran)) return null;
+  // The test command may not run the files that were added to: then the base shows the same.
+  const other = await runControl(base, tests);
   if (other?.kind === "unavailable") return testVerdict("inconclusive", other.because, 0);
-  // An agent's command may fail on the base only for lack of the new tests.
-  const isNoticedOnBase =
-    last.kind === "command"
-      ? other?.kind === "ran" && failsAddedTests(other)
-      : other?.kind !== "ran" || seesFailure(before.ran, other.ran);
-  if (!isNoticedOnBase) return null;
+  if (other?.kind === "ran" && !seesFailure(before.ran, other.ran)) return null;
   const because = "its report is the same when failing tests are added: it does not come from them";
   return testVerdict("failed", because, after.ran.tests.size);
 }
-
-const failsAddedTests = ({ ran }: SuiteRun): boolean =>
-  namesWith(ran, "failed").some(isControlTest);

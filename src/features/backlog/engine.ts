@@ -14,7 +14,7 @@ import { isOver, type Run } from "../../core/run/state.ts";
 import type { ActionContext, ActionOutcome, Performer } from "../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../engine/actions/election.ts";
 import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
-import { pollFinalPull } from "../../engine/actions/poll-pull-request.ts";
+import { pollPullRequest } from "../../engine/actions/poll-pull-request.ts";
 import { askWithoutBlocking } from "../../engine/actions/reading.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
@@ -226,7 +226,7 @@ async function takeBackBudget(unit: number, child: Run, { run, runs, now }: Acti
 
 /** Each poll of an open final pull request also reads its backlog. */
 export const pollFinalWithBacklog: Performer<"pollFinal"> = async (action, context) => {
-  const events = await pollFinalPull(action, context);
+  const events = await pollPullRequest(action, context);
   const isOpen = events.some((one) => one.kind === "finalPolled" && one.state === "open");
   const isListed = isOpen && context.run.started.backlog;
   return [...events, ...(isListed ? await compareBacklog(action, context) : [])];

@@ -152,6 +152,9 @@ async function runTools(
 
 // Finds a repository's formatters and linters, and which of them run in the sandbox.
 
+export const formattersOf = (tools: readonly StyleTool[]): readonly StyleTool[] =>
+  tools.flatMap(({ lint: _lint, ...tool }) => (tool.format ? tool : []));
+
 /** A command replaces detection, and false turns it off. */
 interface StyleSettings {
   readonly format?: string | false | null;

@@ -22,8 +22,42 @@ const pointLine = ({ id, by, says, call, isComing }: Point): string => {
   return `${id} (${origin}) ${claimLine({ says, call, quote: "" })}`;
 };
 
+const withResult = (line: string, result?: string): string =>
+  result === undefined ? line : `${line}, and now \`${result.slice(0, 400)}\``;
+
 export const changedLine = (point: Point, result?: string): string =>
-  pointLine(point) + (result === undefined ? "" : `, and now \`${result.slice(0, 400)}\``);
+  withResult(pointLine(point), result);
+
+/** What the issues of a finished backlog have listed, apart from the last one. */
+export interface Statements {
+  /** All of them, in their order. */
+  readonly issues: readonly EarlierIssue[];
+  readonly summaries: readonly string[];
+  readonly guesses: readonly Point[];
+  readonly faults: readonly Point[];
+  readonly limitations: readonly string[];
+  /** By a point's id, what its call gives on the finished code, if that has changed. */
+  readonly results: ReadonlyMap<string, string>;
+}
+
+export function outdatedQuestion(statements: Statements): AgentQuestion {
+  const { issues, summaries, guesses, faults, limitations, results } = statements;
+  const texts = issues.slice(1).map(({ number, text }) => `#${number} ${text}`);
+  const shares = sharesOfTexts(texts, finishedCharsMax);
+  const lineOf = ({ id, says, call }: Point) =>
+    withResult(
+      `${id} ${claimLine({ says, call: results.has(id) ? call : null, quote: "" })}`,
+      results.get(id),
+    );
+  const sections: readonly Section[] = [
+    ["the later issues", texts.map((text, i) => clipText(text, shares[i] ?? 0)).join("\n\n")],
+    ["what the authors of all issues say", summaries.join("\n")],
+    ["guesses", guesses.map(lineOf).join("\n")],
+    ["rare faults whose call gives another result now", faults.map(lineOf).join("\n")],
+    ["limitations", limitations.map((text, n) => `L${n + 1} ${text}`).join("\n")],
+  ];
+  return { task: prompts("outdated"), form: prompts("outdatedForm"), sections };
+}
 
 const titleLine = ({ number, text }: EarlierIssue): string =>
   clipText(`#${number} ${text.split("\n", 1).join("")}`, 120);
@@ -32,7 +66,7 @@ const titleLine = ({ number, text }: EarlierIssue): string =>
  * The most relevant earlier issues, and what they left open.
  * @param words what the agent works on.
  */
-function earlierIssueSections(
+export function earlierIssueSections(
   earlier: readonly EarlierIssue[],
   words: string,
   charsMax = issuesCharsMax,

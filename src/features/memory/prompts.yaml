@@ -43,3 +43,18 @@ unfounded: |-
 changed: |-
   Your patch changes the calls that showed these earlier points. If the issue overrules one, add its line `overrules:`. If its sentence is still true, add a line such as `still holds: 12.3`. Otherwise correct the patch:
   {{lines}}
+
+outdated: >-
+  You keep a pull request true. It holds a series of issues, and lists the guesses, rare faults and
+  limitations that the agents of each issue have stated about the code of their time. Point 12.3 is
+  one of issue 12. Say which of them a later issue has outdated. Quorum has run their calls on the
+  finished code, and shows a result only if it has changed. Look into the code where you are in doubt.
+
+outdatedForm: |-
+  A line for each guess that a later issue has replaced, or now demands, with exact words of that issue:
+  overrules: 12.3 "the issue's exact words"
+  confirms: 12.5 "the issue's exact words"
+  A line with the guesses whose result has changed, but whose sentence is still true:
+  still holds: 12.4 13.1
+  A line with the faults and limitations that the finished code no longer has, or `gone: none`:
+  gone: 12.f1 L2

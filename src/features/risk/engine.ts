@@ -3,7 +3,7 @@ import type { Instant, Sha } from "../../core/kernel.ts";
 import { decodeText } from "../../core/text/encoding.ts";
 import type { ActionContext, Performer } from "../../engine/actions/context.ts";
 import { Aborted } from "../../engine/loop/loaded-run.ts";
-import type { Clock, PastReader } from "../../engine/ports.ts";
+import type { Clock, PastReader, Ports } from "../../engine/ports.ts";
 import { dayOf } from "../../engine/stores.ts";
 import { untilAborted, wait } from "../../engine/wait.ts";
 import {
@@ -24,14 +24,13 @@ interface Memory {
   queue: Promise<unknown>;
 }
 
-/** One for each engine. */
-const memories = new WeakMap<ActionContext["runs"], Memory>();
+const memories = new WeakMap<Ports, Memory>();
 const keptMs = 24 * 3_600_000;
 
 export const learnRisk: Performer<"learnRisk"> = async (_, context) => {
-  const { runs, signal, now } = context;
-  const memory = memories.get(runs) ?? { known: new Map(), queue: Promise.resolve() };
-  memories.set(runs, memory);
+  const { ports, signal, now } = context;
+  const memory = memories.get(ports) ?? { known: new Map(), queue: Promise.resolve() };
+  memories.set(ports, memory);
   // Histories are arbitrary input, so any error means that this one cannot be read.
   const mining = memory.queue
     .then(() => recallOrLearn(memory, context))

@@ -165,14 +165,16 @@ function lineOf({ section, requirement, work, tests, because }: CoverageRow, who
   const cells = [
     neutral(`§${section.id} ${section.title}${place}`, whole ? 600 : 40),
     neutral(`${id}: ${says}${whole && quote ? ` “${quote}”` : ""}`, whole ? 600 : 100),
-    listFirst([...new Set(work.map(({ unit }) => neutral(unit, 40)))], whole ? Infinity : 4) ||
-      `**none** ${neutral(because, whole ? 300 : 100)}`.trim(),
+    listFirst(
+      work.map(({ unit }) => neutral(unit, 40)),
+      whole ? Infinity : 4,
+    ) || `**none** ${neutral(because, whole ? 300 : 100)}`.trim(),
     listFirst(
       tests.map((name) => neutral(name, whole ? 200 : 100)),
       whole ? 3 : 1,
     ) || "**none**",
     listFirst(
-      [...new Set(work.flatMap(({ pull }) => (pull === null ? [] : `#${pull}`)))],
+      work.flatMap(({ pull }) => (pull === null ? [] : `#${pull}`)),
       whole ? Infinity : 4,
     ),
   ];

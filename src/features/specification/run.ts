@@ -147,13 +147,13 @@ export function testDuties(run: Run, unit: Unit) {
   const requirements = sectionsToTest(run, unit).flatMap(requirementsIn);
   const id = requirements[0]?.id;
   if (id === undefined) return null;
-  const charsMax = specLimits(run.started.config).requirements;
+  const { config } = run.started;
   const list = requirements.map((one) => `${one.id} ${one.says}`).join("\n");
-  const section: Section = ["requirements to cite", clipText(list, charsMax)];
+  const section: Section = ["requirements to cite", clipText(list, specLimits(config).unit / 3)];
   return { rule: citationRule(id), section };
 }
 
-/** Null if new tests cite a requirement. The coverage table shows those that they skip. */
+/** Null if new tests cite a requirement. The conformance tests look after those that they skip. */
 export function missingCitationText(run: Run, unit: Unit, { diff }: Patch): string | null {
   const all = sectionsToTest(run, unit).flatMap(requirementsIn);
   const cited = new Set(requirementsCitedIn(diff));

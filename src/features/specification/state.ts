@@ -23,10 +23,6 @@ export function plansIssues(run: Run): boolean {
   return specOf(run) !== undefined && !parent && !followsUp && namedSections(run).length === 0;
 }
 
-/** Whether the run solves an issue that the plan for a specification has sized for one solver. */
-export const solvesPlannedIssue = ({ started: { parent } }: Run): boolean =>
-  parent?.isBacklog === true && parent.spec !== undefined;
-
 /** The sections that count as a part of the run's issue. */
 export const ownSections = (run: Run): readonly SpecSection[] =>
   plansIssues(run) ? [] : (specOf(run)?.sections ?? []);

@@ -1,5 +1,6 @@
 // The actions that features add to a run, by the names of their folders. `ActionRow` in
 // core/run/action.ts explains a row.
+import { earlyDecisionActionRows } from "../early-decisions/events.ts";
 import { applicationActionRows } from "../application/events.ts";
 import { backlogActionRows } from "../backlog/run/event.ts";
 import { checkActionRows } from "../check/events.ts";
@@ -18,6 +19,7 @@ export const featureActions = {
   ...backlogActionRows,
   ...checkActionRows,
   ...childRunActionRows,
+  ...earlyDecisionActionRows,
   ...inspectionActionRows,
   ...manualCommitActionRows,
   ...measurementActionRows,

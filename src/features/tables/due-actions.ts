@@ -1,5 +1,6 @@
 // When the actions of features are due. Rows of the core stand among them where order matters.
-import { filingActions } from "../specification/run/backlog.ts";
+import { briefOfConformanceTests, filingActions } from "../specification/run/backlog.ts";
+import { raisingActions } from "../early-decisions/run.ts";
 import type { Brief } from "../../core/brief/brief.ts";
 import { briefToFollowUp } from "../../core/decisions/run/follow-up.ts";
 import { messageActions } from "../../core/messages/run/transitions.ts";
@@ -34,6 +35,7 @@ export const dueInRun: readonly ((run: Run) => readonly TimedAction[])[] = [
   riskActions,
   childClosings,
   lineActions,
+  raisingActions,
   filingActions,
   milestoneActions,
 ];
@@ -53,4 +55,5 @@ export const givenBriefs: readonly ((run: Run) => Brief | null)[] = [
   briefToRepair,
   briefToCorrect,
   briefToFollowUp,
+  briefOfConformanceTests,
 ];

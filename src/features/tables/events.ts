@@ -1,5 +1,6 @@
 // What features add to a run's journal, by the names of their folders. `Run` is made of events, so
 // the files named here import neither `Run` nor `Event`, and transitions have a table of their own.
+import type { DecisionsRaised } from "../early-decisions/events.ts";
 import type { ApplicationSought } from "../application/events.ts";
 import type { BacklogEvent } from "../backlog/run/event.ts";
 import type { BlockerEvent } from "../blockers/events.ts";
@@ -24,6 +25,7 @@ export type FeatureEvent =
   | BlockerEvent
   | Checked
   | ChildEvent
+  | DecisionsRaised
   | InspectionEvent
   | ManualCommitsRead
   | MeasurementEvent

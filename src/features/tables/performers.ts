@@ -1,5 +1,6 @@
 // The functions that perform the actions of features, by the names of their folders.
 import { fileIssues } from "../specification/engine/plan.ts";
+import { raiseDecisions } from "../early-decisions/engine.ts";
 import type { LeaveOut, Performer } from "../../engine/actions/context.ts";
 import { measureBranch, measureUnit } from "../../engine/actions/verification.ts";
 import { findApplication } from "../application/engine/search.ts";
@@ -32,6 +33,7 @@ export const featurePerformers: { readonly [K in Kind]: Performer<K> } = {
   pollChild,
   tellChild,
   closeChild,
+  raiseDecisions,
   answerFinding,
   takeOver: readManualCommits,
   measure: measureUnit,
@@ -54,5 +56,8 @@ export const optionalFeatureSteps: { readonly [K in Kind]?: LeaveOut<K> } = {
     { kind: "applicationSought", at: now(), search: { inputs: "", because, isPassing: true } },
   ],
   findNeeds: ({ unit }, { now }) => [{ kind: "needsFound", at: now(), unit, needs: [] }],
+  raiseDecisions: ({ part: unit }, { now }) => [
+    { kind: "decisionsRaised", at: now(), unit, decisions: [] },
+  ],
   learnRisk: (_, { now }) => [{ kind: "riskLearned", at: now(), risk: unavailableRisk }],
 };

@@ -1,5 +1,6 @@
 // The state that features keep in a run and in its units. Each feature declares the type of its
 // state, and is the only one to write it. The lines are in alphabetical order.
+import type { EarlyDecisionsUnitState } from "../early-decisions/events.ts";
 import type { BacklogState, BacklogUnitState } from "../backlog/run/event.ts";
 import type { CheckState } from "../check/model.ts";
 import type { ChildUnitState } from "../child-runs/run/event.ts";
@@ -34,7 +35,8 @@ export interface FeatureStates {
 }
 
 /** The fields that features add to `UnitState`. */
-export interface FeatureUnitState extends BacklogUnitState, ChildUnitState {
+export interface FeatureUnitState
+  extends BacklogUnitState, ChildUnitState, EarlyDecisionsUnitState {
   /** Absent until a contract has refused an answer, or held for a winner. */
   readonly contracts?: ContractRecord;
   /** Of an amendment that nobody has demanded. */

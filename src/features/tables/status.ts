@@ -1,4 +1,5 @@
 // What features add to the status comment, by place and in the order in which it appears.
+import { earlyDecisionBlocks } from "../early-decisions/report.ts";
 import { decisionList } from "../../core/report/brief.ts";
 import type { Part } from "../../core/report/parts.ts";
 import { remarkList } from "../../core/review-comments/report.ts";
@@ -15,7 +16,7 @@ import { coverageMarkdown } from "../specification/report.ts";
 
 export const statusParts = {
   /** Below what is asked of people. The answer to `/quorum status` has these too. */
-  opening: [milestoneStatus, materialNotes, partsMarkdown],
+  opening: [milestoneStatus, materialNotes, partsMarkdown, earlyDecisionBlocks],
   aboveUnits: [budgetNotes],
   /** Shown only if the units are. */
   belowUnits: [(run) => coverageMarkdown(run, 3000)],

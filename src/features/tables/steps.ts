@@ -1,7 +1,7 @@
 // What happens around the transition of every event, in this order. Here a feature reacts to events
 // of the core, or moves on once the run allows it. The core's own steps are listed too, because
 // each step works on the result of the one before.
-import { keepOfferedNumbers } from "../backlog/run/shown-decisions.ts";
+import { keepOfferedNumbers } from "../early-decisions/run.ts";
 import { moveAnswersToFinal } from "../../core/decisions/run/between-issues.ts";
 import { queueDemands } from "../../core/messages/run/transitions.ts";
 import { withBriefTime } from "../../core/plan-edits/run/what-approval-covers.ts";

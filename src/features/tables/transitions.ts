@@ -1,4 +1,5 @@
 // What the events of features do to a run, by the names of their folders.
+import { earlyDecisionTransitions } from "../early-decisions/run.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { Transition, Transitions } from "../../core/run/transition.ts";
 import { applicationTransitions } from "../application/run.ts";
@@ -22,6 +23,7 @@ export const featureTransitions: Transitions<FeatureEvent> = {
   ...blockerTransitions,
   ...checkTransitions,
   ...childRunTransitions,
+  ...earlyDecisionTransitions,
   ...inspectionTransitions,
   ...manualCommitTransitions,
   ...measurementTransitions,

@@ -1,5 +1,5 @@
 // How tests in Go are found, run and read.
-import { digest } from "../../core/kernel.ts";
+import { digest, memoizeWeakly } from "../../core/kernel.ts";
 import {
   assertionPrefix,
   collectTests,
@@ -192,11 +192,63 @@ export const testing: Testing = {
   ],
   // Go ignores `testdata`, so a test file in there is the input of another test.
   compiledTests: { paths: /^(?!(?:.*\/)?testdata\/).*_test\.go$/u, sharesFolder: true },
+  disableCases,
+  cases: { separableIn: separableCasesIn, helpersIn, slowIn: slowCasesIn },
   withFailingTest,
   unwrap: parseEvent,
   readable: readableGo,
   noise: /^\s*(?:=== (?:RUN|PAUSE|CONT)|--- PASS)/u,
 };
+
+/** Comments and strings are matched too, so that source code inside them is passed over. */
+const caseOrText = new RegExp(
+  [
+    /\/\/.*|\/\*[^]*?(?:\*\/|$(?![^]))/u,
+    /`[^`]*`?|"(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?/u,
+    /^func (Test\w*)(?=\(\w+ \*testing\.T\))/u,
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+  "gmu",
+);
+
+/** With Ginkgo, gocheck and testify, one function runs cases from other files. */
+const startsSuite = /\b(?:RunSpecs\w*|TestingT|suite\.Run)\(/u;
+
+const mentionsIn = memoizeWeakly((texts: readonly string[]) =>
+  Map.groupBy(
+    texts.flatMap((text) => text.replace(/^[\t ]*\/\/.*/gmu, "").match(/\bTest\w*/gu) ?? []),
+    (name) => name,
+  ),
+);
+
+/** A test that is mentioned twice may be called by another, or started as its subprocess. */
+function separableCasesIn(text: string, folder: readonly string[]): readonly string[] {
+  if (startsSuite.test(text)) return [];
+  return [...text.matchAll(caseOrText)]
+    .flatMap(([, name]) => name ?? [])
+    .filter((name) => mentionsIn(folder).get(name)?.length === 1);
+}
+
+function helpersIn(text: string): readonly string[] {
+  const single = text.match(/(?<=^(?:func|var|const|type) )\w+/gmu) ?? [];
+  const groups = text.match(/^(?:var|const|type) \([^]*?(?:^\)|$(?![^]))/gmu) ?? [];
+  const grouped = groups.flatMap((group) => group.match(/(?<=^\t)\w+/gmu) ?? []);
+  return [...single, ...grouped].filter((name) => name !== "_");
+}
+
+/** A renamed function still compiles and uses its imports, and no line moves. */
+function disableCases(text: string, names: readonly string[]): string {
+  return text.replace(caseOrText, (all, name = "") =>
+    names.includes(name) ? `func _${name}` : all,
+  );
+}
+
+function slowCasesIn(output: string, limitMs: number): readonly string[] {
+  return [...output.matchAll(/--- (?:PASS|FAIL): (\w+) \((\d+\.\d+)s\)/gu)].flatMap(
+    ([, name = "", seconds]) => (1000 * Number(seconds) > limitMs ? name : []),
+  );
+}
 
 function withFailingTest(text: string, n: number): string | null {
   if (!/^func Test\w*\(\w+ \*testing\.T\)/mu.test(text)) return null;

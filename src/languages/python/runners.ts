@@ -228,6 +228,12 @@ const readPytestXml = (lines: readonly string[]): TestReport | null =>
     }),
   );
 
+const timesInXml = (lines: readonly string[]) =>
+  documentsIn(lines)
+    .flat()
+    .filter(({ name }) => name === "testcase")
+    .map((one) => ({ name: nameOf(one), time: Number(one.attributes["time"]) || 0 }));
+
 /** Each failure's test and traceback. */
 const tracebacksInXml = (lines: readonly string[]) =>
   documentsIn(lines)
@@ -387,6 +393,7 @@ export const runners: readonly Runner[] = [
     command: "pytest -v",
     read: readPytest,
     why: whyPytest,
+    timesIn: timesInXml,
     reportLine: /^\S+\.py::|PASSED|FAILED|SKIPPED|XFAIL|XPASS|ERROR \S+\.py|ERROR +\[|^=+ .* =+$/u,
     replaces: ["junit"],
     isExample: true,

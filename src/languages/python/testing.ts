@@ -3,6 +3,7 @@ import { packageText } from "../../core/package-files.ts";
 import type { Tree } from "../../core/tree.ts";
 import { shellWord } from "../manifests.ts";
 import { appendLines, type Testing } from "../testing.ts";
+import { disableCases, untouchedCases } from "./cases.ts";
 import { runners } from "./runners.ts";
 import { importsIn } from "./syntax.ts";
 
@@ -21,6 +22,8 @@ export const testing: Testing = {
   },
   runners,
   withFailingTest,
+  disableCases,
+  untouchedCases,
   importsIn,
   optionalPackages: {
     namesIn: optionalModulesIn,

@@ -72,7 +72,7 @@ describe("a run on the sample", () => {
     expect(run.spend.calls).toBeLessThanOrEqual(80);
     expect([...(await heldBackFailures(line ?? sample.tree, plain))]).toEqual([]);
     const roles = new Set(prompts.map(({ about }) => about.task.role));
-    expect([...roles].sort().join(" ")).toBe("approval brief code describe examine judge vote");
+    expect([...roles].sort().join(" ")).toBe("approval brief code describe examine vote");
   });
 
   it("corrects the wrong case that every agent writes", () => {

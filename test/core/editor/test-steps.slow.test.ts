@@ -30,12 +30,11 @@ describe.skipIf(!isolates).each([
       run,
       tree,
       sandbox: sandboxOf(run, () => {}),
-      tests: [],
-      testCommand: undefined,
+      affected: undefined,
       outdated: [],
     };
     const changes = changesBetween(tree, after);
-    return explainFailedStep({ changes, added: changes.map(({ path }) => path) }, bench);
+    return explainFailedStep({ changes, added: changes.map(({ path }) => path), of: 1 }, bench);
   }
 
   it("passes only if the import follows the file", async () => {

@@ -132,21 +132,6 @@ describe("a brief beside solvers who read the issue", () => {
       model: 0,
       answer,
     });
-    expect(decideBrief(election, { proposals: 1, ballots }, { isAside }).kind).toBe(kind);
-  });
-});
-
-describe("a brief that a person approves", () => {
-  const split = briefOf(planOf(unit("u1"), unit("u2")));
-  it.each([
-    ["needs no ballot", split, null, "elected"],
-    ["needs one if the settings name a panel", split, 1, "open"],
-    ["needs one to say that nothing is to be done", { kind: "holds", reply: "So." }, null, "open"],
-  ] as const)("%s", (_, brief, ballots, kind) => {
-    const sample = { role: "brief", round: 0, n: 0, model: 0 } as const;
-    const answer = { kind: "brief", brief } as const;
-    const election = recordElectionEntry(emptyElection, { ...sample, answer });
-    const vote = { proposals: 1, ballots };
-    expect(decideBrief(election, vote, { awaitsApproval: true }).kind).toBe(kind);
+    expect(decideBrief(election, { proposals: 1, ballots }, isAside).kind).toBe(kind);
   });
 });

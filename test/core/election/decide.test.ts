@@ -93,6 +93,30 @@ describe("unusable answers", () => {
     expect(winner(world)).toMatchObject({ key: "new", examined: { isComplete: false } });
   });
 
+  it("of two examiners put no solution to the vote that Quorum has not tried", () => {
+    const patch = { key: "new", edits: [], diff: "+new", lines: 1, flags: [], warned: [] };
+    const suite = { ...patch, kind: "tests", red: false, cases: [], isPostponed: true } as const;
+    const answer: World["answer"] = ({ role }) =>
+      role === "code"
+        ? { ...patch, kind: "code", suite }
+        : role === "examine"
+          ? spoiled()
+          : undefined;
+    const { end } = play({ code: ["new"], answer });
+    expect(end).toMatchObject({ cause: "no examination was usable: it is malformed" });
+
+    const tried = { ...patch, key: "tried" };
+    const withTry: World["answer"] = (task, ...rest) =>
+      task.role === "examine" && task.n === 1
+        ? { kind: "spoiled", flag: "format", cause: "", tried }
+        : answer(task, ...rest);
+    expect(winner({ code: ["new"], answer: withTry })).toMatchObject({
+      key: "tried",
+      votes: 2,
+      examined: { isComplete: false },
+    });
+  });
+
   it("of two examiners are not hidden by a later correction", () => {
     const answer: World["answer"] = ({ role, round }) =>
       role === "examine" && round === 0 ? spoiled() : undefined;

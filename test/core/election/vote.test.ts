@@ -15,6 +15,7 @@ import {
   having,
   objects,
   spoiled,
+  tests,
 } from "../run/answers.ts";
 import { play, rules, rulesUnder, winner, type World } from "./world.ts";
 
@@ -293,6 +294,12 @@ describe("an ordinary fault that a searcher leaves", () => {
     expect(steps.filter(({ role }) => role === "examine")).toHaveLength(2);
     expect(end).toMatchObject({ won: { key: "new", flags: ["unmet"] } });
   });
+});
+
+it("elects no patch whose tests are still postponed", () => {
+  const suite = tests("own", { isPostponed: true });
+  const { end } = play(voting([(patch) => examined({ ...patch, suite })]));
+  expect(end).toMatchObject({ kind: "blocked", cause: "no voter had the patch tested" });
 });
 
 describe("an excuse for a fault", () => {

@@ -299,14 +299,6 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     provers: fc.constantFrom(undefined, ["prover: Coq"]),
   }),
   record("testRunStarted", { at }),
-  record("jobEnded", {
-    at,
-    startedAt: at,
-    job: fc.constantFrom("suite", "shell"),
-    action: fc.constant("testBase"),
-    ranMs: fc.constantFrom(undefined, 0, 90_000),
-    code: fc.constantFrom(undefined, 0, 1),
-  }),
   record("timeLimitMet", { at, limitMs: fc.constant(120_000) }),
   record("called", {
     at,
@@ -315,8 +307,6 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     inputTokens: n,
     cachedInputTokens: n,
     outputTokens: n,
-    startedAt: at,
-    action: fc.constant("testBase"),
     interrupted: fc.boolean(),
     solver: fc.option(fc.record({ attempt: n, n }), { nil: undefined }),
     isHurried: fc.constantFrom(undefined, true),

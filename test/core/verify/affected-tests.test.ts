@@ -3,8 +3,9 @@ import { describe, expect, it } from "vitest";
 import {
   affectedTests,
   caseFilesIn,
-  ownPart,
   partWith,
+  testsNear,
+  type TimedSuite,
 } from "../../../src/core/verify/affected-tests.ts";
 import { openIndexes, withoutPauses } from "../../../src/engine/tree/indexes.ts";
 import { pathOf, syntax, treeOf } from "../context/repository.ts";
@@ -127,40 +128,62 @@ it.each([
   expect(await affected(files, ...changed)).toBeNull();
 });
 
-describe("the part that tests a change without a named command", () => {
-  const test = "def test_it():\n    pass\n";
-  const files = {
-    "shop/cart.py": "",
-    "shop/tests/tests_cart.py": `import shop.cart\n${test}`,
-    "shop/tests/check_price.py": `# It reads rows.csv.\n${test}`,
-    "api/tests.py": test,
-  };
-  function kept(edited: Files, more: Files = {}) {
-    const [base, tree] = [treeOf({ ...files, ...more }), treeOf({ ...files, ...more, ...edited })];
-    const wanted = Object.keys(edited).map(pathOf);
-    const change = { base, tree, changed: [pathOf("shop/cart.py"), ...wanted] };
-    return ownPart(change, wanted, { command: "pytest" }).files.toSorted();
+describe("the tests near a change", () => {
+  const filler = Array.from({ length: 9 }, (_, i) => [
+    `tests/test_${i}.py`,
+    "import shop\nbuy()\n",
+  ]);
+  const files = { ...Object.fromEntries(filler), "tests/test_z.py": "import shop\nrefund" };
+  const before = "def buy():\n    pass\ndef refund():\n    return 1\n";
+  function near(
+    baseMs: number,
+    affected: readonly string[] | null,
+    path = "shop/core.py",
+    names: string[] = [],
+    times: TimedSuite["times"] = [],
+  ) {
+    const base = treeOf({ ...files, [path]: before });
+    const tree = treeOf({ ...files, [path]: before.replace("1", "2") });
+    return testsNear({ base, tree, changed: [pathOf(path)] }, affected, { baseMs, names, times });
   }
 
-  it("has only the edited file, whatever the others are called", () => {
-    expect(kept({ "api/tests.py": `${test}${test}` })).toEqual(["api/tests.py"]);
+  it("are the affected ones of a quick suite, up to half of it", () => {
+    const few = ["tests/test_1.py", "tests/test_2.py", "tests/test_3.py"];
+    expect([near(900, few), near(900, null)]).toEqual([few, ["tests/test_z.py"]]);
+    expect(near(900, Object.keys(files))).toHaveLength(5);
   });
 
-  it("has the nearest old file beside a new one", () => {
-    const fresh = "shop/tests/tests_new.py";
-    expect(kept({ [fresh]: test })).toEqual(["shop/tests/tests_cart.py", fresh]);
+  it("leave out even the nearest file if it takes minutes, but not if it has many cases", () => {
+    const few = ["tests/test_1.py", "tests/test_2.py"];
+    const names = [...Array.from({ length: 9 }, (_, i) => `${few[0]} > t${i}`), `${few[1]} > t`];
+    const times = names.map((name) => ({ name, time: 1 }));
+    expect(near(200_000, few, "shop/core.py", names, times)).toEqual([few[1]]);
+    expect(near(200_000, few, "shop/core.py", names)).toEqual([few[0]]);
   });
 
-  it("has the readers of a fixture, unless they are many", () => {
-    const edited = { "api/tests.py": test, "shop/tests/rows.csv": "1" };
-    expect(kept(edited)).toEqual(["api/tests.py", "shop/tests/check_price.py"]);
-    const many = Array.from("abcde", (one) => [`tests/test_${one}.py`, `# rows.csv\n${test}`]);
-    expect(kept(edited, Object.fromEntries(many))).toEqual(["api/tests.py"]);
+  it("are those of the changed package, unless it has none", () => {
+    const tests = ["a/test/x.test.js", "b/test/x.test.js"];
+    const paths = ["a", "b", "c"].flatMap((one) => [`${one}/package.json`, `${one}/x.js`]);
+    const tree = treeOf(Object.fromEntries([...paths, ...tests].map((path) => [path, "{}"])));
+    const nearTo = (path: string) =>
+      testsNear({ base: tree, tree, changed: [pathOf(path)] }, tests, { baseMs: 6000 });
+    expect([nearTo("b/x.js"), nearTo("c/x.js")]).toEqual([[tests[1]], [tests[0]]]);
   });
 
-  it("keeps a file that only looks like tests, if a helper imports it", () => {
-    const more = { "tests/app/urls.py": "from . import views", "tests/app/views.py": test };
-    expect(kept({ "api/tests.py": test }, more)).toEqual(["api/tests.py", "tests/app/views.py"]);
+  it("leave out a short file that generates most of the cases", () => {
+    const names = Array.from({ length: 50 }, (_, i) => `tests/test_0.py > test_buy[${i}]`);
+    const chosen = near(60_000, Object.keys(files), "shop/core.py", names);
+    expect(chosen).toEqual(["tests/test_z.py", "tests/test_1.py"]);
+  });
+
+  it("are fewer where a fifth of the suite would take minutes", () => {
+    expect(near(600_000, Object.keys(files))).toEqual(["tests/test_z.py"]);
+  });
+
+  it("are a fifth of a slow suite, first those that name the changed function", () => {
+    expect(near(60_000, Object.keys(files))).toEqual(["tests/test_z.py", "tests/test_0.py"]);
+    expect(near(60_000, null)).toEqual(["tests/test_z.py"]);
+    expect(near(60_000, null, "NOTES.md")).toEqual([]);
   });
 });
 

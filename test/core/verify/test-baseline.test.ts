@@ -1,9 +1,8 @@
 // A try beside the baseline: which cases are new, which files run, which type errors count.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import type { Tree } from "../../../src/core/tree.ts";
 import type { TestReport, TestStatus } from "../../../src/core/test-output/reader.ts";
-import { deletionsToNarrow, ownPart } from "../../../src/core/verify/affected-tests.ts";
+import { deletionsToNarrow } from "../../../src/core/verify/affected-tests.ts";
 import {
   baselineOf,
   casesOf,
@@ -14,7 +13,7 @@ import {
 } from "../../../src/core/verify/test-baseline.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
 import { newTypeErrors, typeCommand } from "../../../src/core/verify/type-check.ts";
-import { pathAt, treeOf } from "../patch/trees.ts";
+import { treeOf } from "../patch/trees.ts";
 
 const report = (tests: Readonly<Record<string, TestStatus>>): TestReport => ({
   runner: "tap",
@@ -90,23 +89,17 @@ describe("narrowing", () => {
     "a.py": "",
   });
 
-  const leftOutFor = (of: Tree, wanted: readonly string[], command = "") =>
-    ownPart({ base: of, tree: of, changed: [] }, wanted.map(pathAt), { command }).deletions;
-
   it.each([
-    ["leaves out other test files only", a, "pytest", [b, c]],
-    ["keeps what the wanted file imports", c, "pytest", [a]],
-    ["keeps what the command names", a, `pytest ${b}`, [c]],
-    ["keeps the files that name a fixture", "tests/data/plan.sql", "pytest", [b, c]],
-  ])("%s", (_, wanted, command, gone) => {
-    expect(leftOutFor(tree, [wanted], command).map(({ path }) => path)).toEqual(gone);
-  });
-
-  it.each([
-    ["keeps the file of a named test", "T::test_old[1]", [a, c]],
-    ["keeps all where a test is not found", "generated", []],
-  ])("%s", (_, name, gone) => {
-    const deletions = deletionsToNarrow({ base: tree, tree }, [name], "pytest");
+    ["leaves out other test files only", a, [], "pytest", [b, c]],
+    ["keeps what the wanted file imports", c, [], "pytest", [a]],
+    ["keeps what the command names", a, [], `pytest ${b}`, [c]],
+    ["keeps the file of an outdated test", a, ["T::test_old[1]"], "pytest", [c]],
+    ["keeps all where an outdated test is not found", a, ["generated"], "pytest", []],
+    ["keeps the files that name a fixture", "tests/data/plan.sql", [], "pytest", [b, c]],
+    ["keeps all for a fixture that none names", "tests/conftest.py", [], "pytest", []],
+    ["keeps all in a compiled language", "a_test.go", [], "go test", []],
+  ])("%s", (_, wanted, outdated, command, gone) => {
+    const deletions = deletionsToNarrow({ base: tree, tree }, [wanted], outdated, command);
     expect(deletions.map(({ path }) => path)).toEqual(gone);
   });
 
@@ -137,22 +130,20 @@ describe("narrowing", () => {
     ],
   ] as const)("narrows to %s", (_, files, [wanted, names], gone) => {
     const base = treeOf(files);
-    const deletions = names[0]
-      ? deletionsToNarrow({ base, tree: base }, names, "")
-      : leftOutFor(base, wanted);
+    const deletions = deletionsToNarrow({ base, tree: base }, wanted, names, "");
     expect(deletions.map(({ path }) => path)).toEqual(gone);
   });
 
-  it("finds a test that the change has removed", () => {
+  it("finds an outdated test that the change has removed", () => {
     const after = treeOf({ [a]: "", [b]: "def test_new(): pass", [c]: "" });
-    const gone = deletionsToNarrow({ base: tree, tree: after }, ["test_old"], "pytest");
+    const gone = deletionsToNarrow({ base: tree, tree: after }, [b], ["test_old"], "pytest");
     expect(gone.map(({ path }) => path)).toEqual([a, c]);
   });
 
   it("knows JavaScript test files by their cases, and keeps their helpers", () => {
     const files = { "test/x.js": 'it("1")', "test/y.js": 'it("2")', "test/support.js": "" };
     const base = treeOf(files);
-    const gone = leftOutFor(base, ["test/x.js"], "mocha");
+    const gone = deletionsToNarrow({ base, tree: base }, ["test/x.js"], [], "mocha");
     expect(gone.map(({ path }) => path)).toEqual(["test/y.js"]);
   });
 });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { applyEdits } from "../../../src/core/patch/apply.ts";
 import type { Change } from "../../../src/core/tree.ts";
-import { openDraft, runCommand, type AgentDraft } from "../../../src/engine/agents/workspace.ts";
+import { openDraft, type AgentDraft } from "../../../src/engine/agents/workspace.ts";
 import { changesOf, pathAt, treeOf } from "../../core/patch/trees.ts";
 
 const opened = () => openDraft(treeOf({ "a.txt": "one\ntwo\n", "b.txt": "old\n" }));
@@ -74,20 +74,4 @@ describe("what commands leave", () => {
     expect(pathsWith("a.txt")).toEqual(["logo.png"]);
     expect(pathsWith("demo")).toEqual(["demo", "logo.png"]);
   });
-});
-
-it.each([
-  ["keeps the line endings of a file that it edits", "1\ntwo\nthree\n", "1\r\ntwo\r\nthree\r\n"],
-  ["may change only the line endings", "one\ntwo\n", "one\ntwo\n"],
-])("a command %s", async (_, written, expected) => {
-  const draft = openDraft(treeOf({ "a.txt": "one\r\ntwo\r\n" }));
-  const files = { changes: changesOf({ "a.txt": written }), leftOut: [], isNew: false };
-  const sandbox = {
-    shell: async () => ({ kind: "finished", code: 0, output: "", ms: 1, files }) as const,
-    release: async () => {},
-  };
-  const workspace = { name: "w", draft, sandbox, limitSeconds: 1 };
-  const { text } = await runCommand(workspace, "edit", { charsMax: 100, hasRun: false });
-  expect(filesOf(draft)).toEqual({ "a.txt": expected });
-  expect(text.includes("CRLF")).toBe(written !== expected);
 });

@@ -97,7 +97,7 @@ describe.skipIf(!isolates)("an examiner's version", () => {
     });
   });
 
-  it("is tried with the command that a line `run tests:` names", async () => {
+  it("is tried with the test files that a line `affects:` names", async () => {
     const far = "test/far.test.mjs";
     // No import leads from this file to the source.
     const text =
@@ -108,9 +108,7 @@ describe.skipIf(!isolates)("an examiner's version", () => {
     const toldAfter = async (line: string) =>
       (await ask(wide, task, `ANSWER\n${line}\n${swap(floor, right)}${away}`, asItIs)).told;
     expect(await toldAfter("")).toEqual([]);
-    expect(await toldAfter(`run tests: node --test ${far} test/round.test.mjs`)).toEqual([
-      containing("is far"),
-    ]);
+    expect(await toldAfter(`affects: ${far}`)).toEqual([containing("is far")]);
   });
 
   it("goes back if its tests drop an existing one", async () => {

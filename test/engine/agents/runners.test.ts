@@ -51,7 +51,6 @@ function canned(before: SandboxOutcome, after: SandboxOutcome, ...outdated: stri
       const said = ['input "round(1)"', `result "<Box at 0xabc${time}>"`, 'end ""'];
       return Promise.resolve(exit(0, ...said.map((line) => rowMark + line)));
     },
-    chosenTests: () => Promise.reject(new Error("unused")),
     shell: () => Promise.reject(new Error("unused")),
     generate: () => Promise.reject(new Error("unused")),
     release: () => Promise.resolve(),

@@ -68,13 +68,13 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
   });
 
   it.each([
-    ["adds to them", append(testCase("keeps four", 4, 4))],
-    ["rewrites one", swap("round(5), 5", "round(4), 4", suite)],
-  ])("has tests that failed today tried again if it %s", async (_, edit) => {
+    ["adds to them", append(testCase("keeps four", 4, 4)), true],
+    ["rewrites one", swap("round(5), 5", "round(4), 4", suite), false],
+  ])("has tests that failed today tried again only if it must: it %s", async (_, edit, red) => {
     // This case passes today, so only a skipped try leaves it red.
     const known = tests("t", { ...patchOf(append(testCase("same", 4, 4))), cases: ["same"] });
     const { answer } = await ask(place, votingOn({ ...task.patch, suite: known }), edit, asItIs);
-    expect(answer).toMatchObject({ suite: { red: false } });
+    expect(answer).toMatchObject({ suite: { red } });
   });
 
   it("leaves its fault to a corrector if the correction never passes the tests", async () => {

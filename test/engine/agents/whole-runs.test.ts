@@ -1,19 +1,24 @@
-// Which tests run between the whole suite on the base and that on the winner: those that an
-// agent names, or else its own files.
-import { describe, expect, it } from "vitest";
-import type { Answer } from "../../../src/core/election/election.ts";
+// Which tests run between the whole suite on the base and that on the winner, and what decides
+// when a run of only some of them would refuse an answer.
+import { describe, expect, it, vi } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
 import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
+import type { Run } from "../../../src/core/run/state.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
-import { plantedFault } from "../../../src/core/verify/test-report.ts";
 import { endJobsOfPatch, testBesideVote } from "../../../src/engine/actions/election.ts";
+import type { SandboxedContext } from "../../../src/engine/agents/assignment.ts";
+import { countFailures, runsTests } from "../../../src/engine/agents/solving/postponed-try.ts";
+import { testFilesFor } from "../../../src/engine/agents/solving/code.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
 import { rowMark } from "../../../src/languages/scripts.ts";
+import type { StyleTool } from "../../../src/languages/style.ts";
 import { until } from "../../until.ts";
+import { repository as sourcesOf, syntax } from "../../core/context/repository.ts";
 import { pathAt } from "../../core/patch/trees.ts";
+import { unit } from "../../core/run/facts.ts";
 import {
   agents,
   append,
@@ -22,6 +27,7 @@ import {
   examining,
   fenced,
   imports,
+  patchOf,
   probing,
   right,
   source,
@@ -43,46 +49,33 @@ interface Circumstances extends SandboxJob {
 }
 
 /** Null leaves the test out of the report, and "crash" ends the run without one. */
-type Result = boolean | null | "crash" | "hang";
+type Result = boolean | null | "crash";
 
-/** A suite of 30 seconds, with a slow file that imports nothing and others that import all. */
+/** A suite of 20 seconds, with a slow file that imports nothing and others that import all. */
 function repository(
   resultOf: (title: string, run: Circumstances) => Result = () => true,
-  baseMs = 30_000,
+  baseMs = 20_000,
   more: Readonly<Record<string, string>> = {},
 ) {
   const jobs: Circumstances[] = [];
   async function runTests(job: SandboxJob) {
     const isFixed = textAt(job.tree, pathAt(source))?.includes("Math.sign") === true;
-    const named: readonly string[] = job.command.match(/test\/\S+\.mjs/gu) ?? [];
-    const files = [...job.tree].filter(([path]) =>
-      named[0] ? named.includes(path) : path.endsWith(".test.mjs"),
-    );
-    const run = { ...job, isFixed, isWhole: files.some(([path]) => path === slow) };
+    const run = { ...job, isFixed, isWhole: job.tree.has(pathAt(slow)) };
     if (job.command.startsWith("node --test")) jobs.push(run);
-    const isBroken = files.some(([, { content }]) => content === plantedFault);
-    if (isBroken || files.length < named.length)
-      return { kind: "finished", code: 1, output: "It does not load.", ms: 1 } as const;
-    const results = files
-      .flatMap(([, { content }]) => [...String(content).matchAll(/^test\("(.+?)"/gmu)])
+    const results = [...job.tree.values()]
+      .flatMap(({ content }) => [...String(content).matchAll(/^test\("(.+?)"/gmu)])
       .map(([, title = ""]) => {
         const fails = title === "quorum control" || (title === away && !isFixed);
         return [title, fails ? false : resultOf(title, run)] as const;
       })
       .filter(([, result]) => result !== null);
-    const group = job.command.includes("--grouped") ? "all " : "";
-    const lines = results.map(
-      ([title, ok], i) => `${ok ? "" : "not "}ok ${i + 1} - ${group}${title}`,
-    );
-    if (results.some(([, result]) => result === "hang"))
-      return { kind: "limit", which: "wall", output: "", ms: 1 } as const;
+    const lines = results.map(([title, ok], i) => `${ok ? "" : "not "}ok ${i + 1} - ${title}`);
     const crashes = results.some(([, result]) => result === "crash");
     const output = crashes
       ? "ok 1 - a\nboom"
       : [...lines, `1..${lines.length}`, "# duration_ms 1"].join("\n");
     const code = results.every(([, result]) => result === true) ? 0 : 1;
-    const isQuiet = job.command.includes("--quiet");
-    return { kind: "finished", code, output: isQuiet ? "Done." : output, ms: 1 } as const;
+    return { kind: "finished", code, output, ms: 1 } as const;
   }
   const others = Array.from({ length: 9 }, (_, i) => [
     `test/other${i}.test.mjs`,
@@ -97,167 +90,57 @@ function repository(
   const sandboxOf = openRunSandboxes({ run: runTests });
   const sandboxUntil = (signal?: AbortSignal) => sandboxOf(run, () => {}, signal);
   const wholeRuns = () => jobs.filter(({ isWhole }) => isWhole).length;
-  const place = { ...plain, run, sandbox: sandboxUntil() };
-  function verify(winner: Answer) {
-    assert(winner.kind === "code" && winner.suite !== undefined, "the winner has tests");
-    const { edits, cases: names, testCommand } = winner.suite;
-    const tree = treeAfterEdits(place.tree, [...winner.edits, ...edits]);
-    const elected = { paths: edits.map(({ path }) => path), names };
-    const candidate = { base: place.tree, tree, elected, testCommand, outdated: [], runs: 3 };
-    return judgeWithinLimit(run, candidate, place.sandbox);
-  }
-  return { place, jobs, wholeRuns, sandboxUntil, verify };
+  return { place: { ...plain, run, sandbox: sandboxUntil() }, jobs, wholeRuns, sandboxUntil };
 }
 
-const naming = (command: string) => `ANSWER\nsummary: It rounds.\nrun tests: ${command}\n`;
-const own = `node --test ${suite}`;
-const newFile = (path: string) => `@@ ${path} new\n${fenced(imports + testCase(away, -2.5, -3))}`;
-
-it.each([
-  ["no command", "ANSWER\n"],
-  ["a command", naming(own)],
-  ["a command that prints no names", naming(`${own} --quiet`)],
-  ["a command that prints other names", naming(`${own} --grouped`)],
-  ["the whole suite", naming("node --test")],
-])("runs the whole suite only on the base and the winner if agents name %s", async (_, head) => {
-  const { place, wholeRuns, verify } = repository();
+it("runs the whole suite twice for two solutions, their examination and the winner", async () => {
+  const { place, jobs, wholeRuns } = repository();
   const other = swap(`${right} + 0`) + append(testCase(away, -3.5, -4));
-  const asked = await Promise.all([solution, other].map((one) => ask(place, solving, head + one)));
+  const asked = await Promise.all([solution, other].map((reply) => ask(place, solving, reply)));
   expect(asked.flatMap(({ told }) => told)).toEqual([]);
   const [first, second] = asked.map(({ answer }) => answer);
   assert(first?.kind === "code" && second?.kind === "code", "both answers count");
-  const correction = swap(`${right} + 0.0`, right);
-  const { answer } = await ask(place, examining(first, second), correction, "ANSWER as it is");
-  expect(answer).toMatchObject({ suite: { red: true }, examination: { isCorrected: true } });
-  expect(wholeRuns()).toBe(0);
-  expect(await verify(answer)).toMatchObject({
-    verdict: "passed",
-    own: { names: [away], runs: 3 },
-  });
-  expect(wholeRuns()).toBe(2);
+  assert(first.suite !== undefined && second.suite !== undefined, "both have tests");
+  const { answer: examined } = await ask(place, examining(first, second), "ANSWER as it is");
+  expect(examined).toMatchObject({ examination: { taken: first.key } });
+  expect(wholeRuns()).toBe(1);
+
+  const [base, tree] = [
+    place.tree,
+    treeAfterEdits(place.tree, [...first.edits, ...first.suite.edits]),
+  ];
+  const elected = { paths: [pathAt(suite)], names: [away] };
+  const candidate = { base, tree, elected, outdated: [], runs: 3 };
+  const affected = await agents.affected?.(base, tree);
+  const judged = await judgeWithinLimit(place.run, candidate, place.sandbox, affected);
+  expect([judged.verdict, wholeRuns()]).toEqual(["passed", 2]);
+  const filesRun = jobs.filter(({ isWhole }) => !isWhole).map(({ tree }) => tree.size - 2);
+  expect(Math.max(...filesRun)).toBeLessThanOrEqual(4);
 });
 
-describe("the command that an agent names", () => {
-  const breaksOther: Parameters<typeof repository>[0] = (title, { isFixed }) =>
-    title !== "other 3" || !isFixed;
-
-  it("is asked for, stays out of the summary, and has a short limit", async () => {
-    const { place, jobs } = repository(() => true, 500_000);
-    const { answer, seen } = await ask(place, solving, naming(`\`${own}\``) + solution);
-    expect(seen[0]).toContain("run tests: COMMAND");
-    expect(answer).toMatchObject({ summary: "It rounds.", suite: { testCommand: own } });
-    expect(new Set(jobs.map((job) => `${job.command} ${job.limitMs}`))).toEqual(
-      new Set([`${own} 120000`]),
-    );
-  });
-
-  it("shows an old test that the code breaks", async () => {
-    const { place } = repository(breaksOther);
-    const reply = naming(`${own} test/other3.test.mjs`) + solution;
-    const { answer, told } = await ask(place, solving, reply, "ANSWER as it is");
-    expect([answer.kind, told[0]]).toEqual(["spoiled", expect.stringContaining("other 3")]);
-  });
-
-  it("leaves any other old test to the verification", async () => {
-    const { place, verify } = repository(breaksOther);
-    const { answer } = await ask(place, solving, naming(own) + solution);
-    expect(await verify(answer)).toMatchObject({
-      verdict: "failed",
-      because: expect.stringContaining("other 3"),
-      missed: true,
-    });
-  });
-
-  it("is replaced by a reviewer's, even without an edit", async () => {
-    const { place } = repository(breaksOther);
-    const { answer } = await ask(place, solving, naming(own) + solution);
-    assert(answer.kind === "code", "the answer counts");
-    const reply = naming(`${own} test/other3.test.mjs`);
-    const { told, seen } = await ask(place, examining(answer), reply, "ANSWER as it is");
-    expect(seen[0]).toContain(`run tests: ${own}`);
-    expect(told[0]).toContain("other 3");
-  });
-
-  it("cannot leave out an old test that its author has rewritten", async () => {
-    const { place } = repository(breaksOther);
-    const rewritten = swap("round(3.1)", "round(3)", "test/other3.test.mjs");
-    const { told } = await ask(
-      place,
-      solving,
-      naming(own) + solution + rewritten,
-      "ANSWER as it is",
-    );
-    expect(told[0]).toContain("other 3");
-  });
-
-  it.each(["", " --quiet"])("may run a new file%s", async (option) => {
-    const { place, verify } = repository();
-    const path = "test/away.test.mjs";
-    const reply = naming(`node --test ${path}${option}`) + swap(right) + newFile(path);
-    const { answer, told } = await ask(place, solving, reply);
-    expect([answer, told]).toMatchObject([{ suite: { red: true } }, []]);
-    expect((await verify(answer)).verdict).toBe("passed");
-  });
-
-  it("does not pass a new file that the suite never runs", async () => {
-    const { place, verify } = repository();
-    const path = "test/away.mjs";
-    const reply = naming(`node --test ${path}`) + swap(right) + newFile(path);
-    const { because } = await verify((await ask(place, solving, reply)).answer);
-    expect(because).toContain("none of the new tests");
-  });
-
-  it("shows nothing by an exit code that does not depend on the edited tests", async () => {
-    const { place } = repository((title, { isFixed }) => title !== "other 3" || isFixed);
-    const reply = naming("node --test test/other3.test.mjs --quiet") + solution;
-    const { answer, told } = await ask(place, solving, reply, "ANSWER as it is");
-    expect(told[0]).toContain("even if your test files are broken");
-    expect(answer).toMatchObject({ suite: { red: false } });
-  });
-
-  it("can be narrowed after it has met the limit", async () => {
-    const { place } = repository((title) => title !== "other 3" || "hang");
-    const replies = [naming(`${own} test/other3.test.mjs`) + solution, naming(own)];
-    const { answer, told } = await ask(place, solving, ...replies);
-    expect(told).toEqual([expect.stringMatching(/did not end in time[^]*run tests:/u)]);
-    expect(answer).toMatchObject({ suite: { red: true, testCommand: own } });
-  });
-
-  it("counts against code that makes it hang", async () => {
-    const { place } = repository((_, { isFixed }) => !isFixed || "hang");
-    const { answer } = await ask(place, solving, naming(own) + solution, "ANSWER as it is");
-    expect(answer).toMatchObject({ kind: "spoiled", cause: "the tests did not end in time" });
+it.each<[string, (title: string, run: Circumstances) => Result]>([
+  ["does not build", (_, { isFixed, isWhole }) => (isFixed && !isWhole ? "crash" : true)],
+  ["has no report on the base", (_, { isWhole }) => isWhole || "crash"],
+  ["loses a test", (title, run) => run.isWhole || !run.isFixed || title === away || null],
+  ["needs the other files", (_, { isWhole }) => isWhole],
+])("lets the whole suite decide where a part %s", async (_, resultOf) => {
+  expect(await ask(repository(resultOf).place, solving, solution)).toMatchObject({
+    answer: { kind: "code", suite: { red: true } },
+    told: [],
   });
 });
 
-it("asks for a command, and refuses nothing, where no file runs without the others", async () => {
-  const { place, wholeRuns, verify } = repository((_, { isWhole }) => isWhole || "crash");
-  const { answer, told } = await ask(place, solving, solution, "ANSWER as it is");
-  assert(answer.kind === "code", "the answer counts");
-  expect(told).toEqual([expect.stringContaining("run tests:")]);
-  const examined = await ask(place, examining(answer), "ANSWER as it is");
-  expect([examined.answer, wholeRuns()]).toMatchObject([{ suite: { red: false } }, 0]);
-  const judged = await verify(examined.answer);
-  expect([judged, wholeRuns()]).toMatchObject([{ verdict: "passed", own: { runs: 1 } }, 2]);
-});
-
-it.each([
-  [30_000, false, 0],
-  [900, true, 3],
-])("runs a suite of %i ms that cannot be divided in a try: %s", async (baseMs, red, count) => {
-  const { place, jobs } = repository(() => true, baseMs);
-  const tree = new Map([...place.tree].filter(([path]) => [source, suite].includes(path)));
-  const { answer } = await ask({ ...place, tree }, solving, solution, "ANSWER as it is");
-  expect(answer).toMatchObject({ kind: "code", suite: { red } });
-  expect(jobs.filter(({ tree: one }) => one !== tree)).toHaveLength(count);
-});
-
-it("tries a solution whose tests have never run when the examiner takes it", async () => {
-  const { place } = repository();
-  const { answer } = await ask({ ...place, sandbox: null }, solving, solution);
-  assert(answer.kind === "code" && answer.suite?.red === false, "the answer is untried");
-  const { answer: taken } = await ask(place, examining(answer), "ANSWER as it is");
-  expect(taken).toMatchObject({ suite: { red: true, cases: [away] } });
+it("lets the whole suite decide where a part runs no new case", async () => {
+  const { place, wholeRuns } = repository(
+    (title, { isWhole }) => title !== "keeps" || isWhole || null,
+  );
+  const { told } = await ask(
+    place,
+    { role: "tests" },
+    append(testCase("keeps", 1, 1)),
+    "ANSWER as it is",
+  );
+  expect([told, wholeRuns()]).toEqual([[expect.stringContaining("All your cases pass")], 2]);
 });
 
 it("does not hold a test against an author that fails only beside other jobs", async () => {
@@ -269,11 +152,27 @@ it("does not hold a test against an author that fails only beside other jobs", a
   expect(jobs.filter(({ isExclusive, isWhole }) => isExclusive && isWhole)).toEqual([]);
 });
 
+it("runs no whole suite for a test that fails beside other jobs on the base", async () => {
+  const { place, wholeRuns } = repository(
+    (title, { isWhole, isExclusive }) => title !== "rounds halves up" || isWhole || !!isExclusive,
+  );
+  expect([(await ask(place, solving, solution)).told, wholeRuns()]).toEqual([[], 1]);
+});
+
+it("repeats a test in its own file only, after the whole suite had to decide a try", async () => {
+  const { place, jobs } = repository((title, { isFixed, isWhole }) => {
+    if (title === "other 3") return !isFixed || !isWhole;
+    return title === "rounds halves up" && isFixed && !isWhole ? "crash" : true;
+  });
+  expect((await ask(place, solving, solution)).told).toEqual([]);
+  expect(jobs.filter((one) => one.isWhole && one.isExclusive)).toEqual([]);
+});
+
 it("repeats alone a run that its runner gives up beside other jobs", async () => {
   const { place, wholeRuns } = repository(
     (_, { isFixed, isExclusive }) => !isFixed || isExclusive === true || "crash",
   );
-  expect([(await ask(place, solving, solution)).told, wholeRuns()]).toEqual([[], 0]);
+  expect([(await ask(place, solving, solution)).told, wholeRuns()]).toEqual([[], 1]);
 });
 
 it("says whose a failing test is, and names one that failed before as nobody's", async () => {
@@ -294,21 +193,279 @@ it("runs the tests anew for `ANSWER again`, but not the whole suite on the base"
   const { place, wholeRuns } = repository((title) => title !== away || (failuresLeft -= 1) < 0);
   const { answer, told } = await ask(place, solving, solution, "ANSWER again");
   expect(told).toEqual([expect.stringMatching(/Your new tests fail[^]*`ANSWER again`/u)]);
-  expect([answer.kind, failuresLeft, wholeRuns()]).toEqual(["code", -1, 0]);
+  expect([answer.kind, failuresLeft, wholeRuns()]).toEqual(["code", -1, 1]);
 });
 
 it("runs only a part of a quick suite for a change that imports cannot trace", async () => {
   const { place, wholeRuns } = repository(() => true, 900);
   const data = "@@ src/modes.json new\n```\n[]\n```\n";
   const { answer } = await ask(place, solving, solution + data, "ANSWER as it is");
-  expect([answer.kind, wholeRuns()]).toEqual(["code", 0]);
+  expect([answer.kind, wholeRuns()]).toEqual(["code", 1]);
+});
+
+function filesOfTry(tests: readonly string[], namedTests: readonly string[], state = {}) {
+  const { place } = repository();
+  const context: SandboxedContext = {
+    ...place,
+    run: { ...place.run, units: place.run.units.map((one) => ({ ...one, ...state })) },
+    index: 0,
+    unit: { ...unit("u1"), tests },
+    syntax,
+    room: 0,
+    read: async (_, make) => make(sourcesOf({})),
+  };
+  const after = treeAfterEdits(place.tree, patchOf(swap(right)).edits);
+  return testFilesFor(after, undefined, { ...context, namedTests });
+}
+
+it("adds the existing test files that the brief or the author names", async () => {
+  const near = (await filesOfTry([], [])) ?? [];
+  expect(await filesOfTry([slow], [])).toEqual([...near, slow]);
+  expect(await filesOfTry([], [`./${slow}::waits`, source, "none"])).toEqual([...near, slow]);
+});
+
+it("runs all tests in a later attempt only if tries have missed a failure", async () => {
+  const evidence = ["no solution won"];
+  expect(await filesOfTry([], [], { evidence })).toContain(suite);
+  expect(await filesOfTry([], [], { evidence, missed: { diff: "", attempt: 2 } })).toBeNull();
+});
+
+function withStyle(run: Run, style: readonly StyleTool[]): Run {
+  const { findings } = run.baseTests;
+  assert(findings !== undefined, "the base was tested");
+  return withBaseFindings(run, { ...findings, style });
+}
+
+describe("a solver that has run the tests itself", () => {
+  const steps = Array.from({ length: 45 }, (_, i) => `export const step${i} = ${i};`).join("\n");
+  const working = [
+    `EDIT\n${solution}@@ ${source} append\n${fenced(steps)}`,
+    `SHELL\n${fenced("npm test")}`,
+  ];
+
+  it("gets its try only when the examiner takes it", async () => {
+    const { place, jobs } = repository();
+    const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
+    assert(answer.kind === "code", "the answer counts");
+    expect([answer.suite?.isPostponed, jobs]).toEqual([true, []]);
+    const { answer: taken } = await ask(place, examining(answer), "ANSWER as it is");
+    expect(taken).toMatchObject({
+      suite: { red: true, cases: [away] },
+      examination: { isCorrected: false },
+    });
+    expect(taken).not.toHaveProperty("suite.isPostponed");
+  });
+
+  it("is formatted at once, and linted with that try", async () => {
+    const { place } = repository();
+    const tool = { name: "tidy", source: "", extensions: null, probe: ":" };
+    const style = [{ ...tool, format: "tidy-format", lint: "tidy-lint" }];
+    const command = vi.fn<typeof place.sandbox.command>(place.sandbox.command);
+    const run = withStyle(place.run, style);
+    const styled = { ...place, run, sandbox: { ...place.sandbox, command } };
+    const used = () =>
+      new Set(command.mock.calls.flatMap(([job]) => job.command.match(/tidy-\w+/gu) ?? []));
+    const { answer } = await ask(styled, solving, ...working, "ANSWER as it is");
+    assert(answer.kind === "code", "the answer counts");
+    expect([...used()]).toEqual(["tidy-format"]);
+    await ask(styled, examining(answer), "ANSWER as it is");
+    expect([...used()]).toEqual(["tidy-format", "tidy-lint"]);
+  });
+
+  it("gets that try beside the examiner's calls", async () => {
+    const { place } = repository();
+    const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
+    assert(answer.kind === "code", "the answer counts");
+    const command = vi.fn<typeof place.sandbox.command>(place.sandbox.command);
+    const tests: typeof place.sandbox.tests = async (...job) => {
+      await until("a call runs", () => command.mock.calls.length > 0);
+      return place.sandbox.tests(...job);
+    };
+    const waiting = { ...place, sandbox: { ...place.sandbox, command, tests } };
+    const replies = ["ANSWER\nalso: Math.round(-0.5)", "ANSWER as it is"];
+    const { answer: taken } = await ask(waiting, examining(answer), ...replies);
+    expect(taken).toMatchObject({ suite: { red: true } });
+  });
+
+  it.each([
+    [true, { flag: "format", tried: { suite: { red: true, cases: [away] } } }],
+    [false, { flag: "check", cause: expect.stringContaining("rounds halves up") }],
+  ])(
+    "gets its try once both examiners have failed the form; it passes: %s",
+    async (passes, last) => {
+      const { place, jobs } = repository(
+        (title, run) => passes || title !== "rounds halves up" || !run.isFixed || !!run.workspace,
+      );
+      const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
+      assert(answer.kind === "code", "the answer counts");
+      await ask(place, examining(answer), "Hm.");
+      expect(jobs).toEqual([]);
+      expect((await ask(place, { ...examining(answer), n: 1 }, "Hm.")).answer).toMatchObject(last);
+    },
+  );
+
+  describe("and then an examiner that has too", () => {
+    const objection = "ANSWER\nfault: It is wrong.\ncall: round(-2.5)\nquote: should be -3";
+    const output = `${rowMark}input "round(-2.5)"\n${rowMark}result "-2"\n`;
+    const showsMinusTwo = async () => ({ kind: "finished", code: 0, output, ms: 1 }) as const;
+    const failsInTry: Parameters<typeof repository>[0] = (title, { isFixed, workspace, tree }) =>
+      title !== "rounds halves up" ||
+      !isFixed ||
+      !!workspace ||
+      textAt(tree, pathAt(source))?.includes("+ 0") === true;
+
+    async function examined(resultOf?: Parameters<typeof repository>[0]) {
+      const { place, ...rest } = repository(resultOf);
+      const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
+      assert(answer.kind === "code", "the answer counts");
+      const replies = [`SHELL\n${fenced("npm test")}`, "ANSWER as it is"];
+      const { answer: patch } = await ask(place, examining(answer), ...replies);
+      assert(patch.kind === "code", "the examination counts");
+      return { place, patch, ...rest };
+    }
+
+    it("leave the tests to the voter's approval", async () => {
+      const { place, patch, jobs } = await examined();
+      expect([patch.suite?.isPostponed, jobs]).toEqual([true, []]);
+      const replies = ["TASKS\nRound a price.", "ANSWER\nIt works.\napprove"];
+      const { answer, told } = await ask(place, votingOn(patch), ...replies);
+      expect(told).toEqual([expect.stringMatching(/^<results /u)]);
+      expect(answer).toMatchObject({
+        edits: patch.edits,
+        suite: { red: true, cases: [away] },
+        examination: { isCorrected: false },
+      });
+      expect(answer).not.toHaveProperty("suite.isPostponed");
+    });
+
+    it.each([
+      ["leave them to the voter after a corrector that has too", true, true],
+      ["have them run for a corrector that has not", false, undefined],
+    ])("%s", async (_, runsTests, isPostponed) => {
+      const { place, patch, jobs } = await examined();
+      const correcting = { ...examining(patch), purpose: "correct" } as const;
+      const shell = runsTests ? [`SHELL\n${fenced("npm test")}`] : [];
+      const replies = [`EDIT\n${swap(`${right} + 0`, right)}`, ...shell, "ANSWER as it is"];
+      const { answer } = await ask(place, correcting, ...replies);
+      assert(answer.kind === "code", "the correction counts");
+      expect([answer.suite?.isPostponed, jobs.length === 0]).toEqual([isPostponed, runsTests]);
+    });
+
+    it("have all of them run while the voter works", async () => {
+      const [usual, early] = [await examined(), await examined()];
+      await ask(usual.place, votingOn(usual.patch), "ANSWER\napprove");
+      const count = usual.jobs.length;
+      await expect(ask(early.place, votingOn(early.patch), new Error("gone"))).rejects.toThrow(
+        "gone",
+      );
+      await until("the jobs have begun", () => early.jobs.length === count);
+      await ask(early.place, votingOn(early.patch), "ANSWER\napprove");
+      expect(early.jobs).toHaveLength(count);
+    });
+
+    it("leave a failure to the voter, whose correction stops the earlier tests", async () => {
+      const { place, patch, jobs } = await examined(failsInTry);
+      const replies = ["ANSWER\napprove", swap(`${right} + 0`, right)];
+      const { answer, told } = await ask(place, votingOn(patch), ...replies);
+      expect(told[0]).toContain("rounds halves up");
+      expect(answer).toMatchObject({ suite: { red: true }, examination: { isCorrected: true } });
+      expect(jobs.find(({ isFixed }) => isFixed)?.signal?.aborted).toBe(true);
+    });
+
+    it.each([
+      ["an approval", "ANSWER\napprove"],
+      ["an objection", objection],
+    ])("let no vote count while the tests fail, not even %s", async (_, reply) => {
+      const { place, patch } = await examined(failsInTry);
+      const { answer } = await ask(place, votingOn(patch), reply, "ANSWER as it is");
+      expect(answer).toMatchObject({ kind: "spoiled", flag: "check" });
+    });
+
+    it("have them run after a voter who fails, so that the patch can be a draft", async () => {
+      const { place, patch } = await examined();
+      const { answer } = await ask(place, votingOn(patch), "Hm.");
+      expect(answer).toMatchObject({ kind: "spoiled", tried: { suite: { red: true } } });
+      expect(answer).not.toHaveProperty("tried.suite.isPostponed");
+    });
+
+    it("do not count an objection whose correction fails as a vote", async () => {
+      const { place, patch } = await examined(
+        (_title, { tree }) => !textAt(tree, pathAt(source))?.includes("+ 1"),
+      );
+      const probed = { ...place, sandbox: { ...place.sandbox, command: showsMinusTwo } };
+      const reply = `${objection}\n${swap(`${right} + 1`, right)}`;
+      const { answer } = await ask(probed, votingOn(patch), reply, "ANSWER as it is");
+      expect(answer).toMatchObject({
+        kind: "spoiled",
+        cause: "its correction did not pass the try",
+        handover: { marks: [{ says: "It is wrong." }] },
+      });
+    });
+
+    it("still leave the linters to the examiner", async () => {
+      const { place } = repository();
+      const style = [{ name: "tidy", source: "", extensions: null, probe: ":", lint: "tidy-lint" }];
+      const command = vi.fn<typeof place.sandbox.command>(place.sandbox.command);
+      const run = withStyle(place.run, style);
+      const styled = { ...place, run, sandbox: { ...place.sandbox, command } };
+      const { answer } = await ask(styled, solving, ...working, "ANSWER as it is");
+      assert(answer.kind === "code", "the answer counts");
+      const replies = [`SHELL\n${fenced("npm test")}`, "ANSWER as it is"];
+      const { answer: patch } = await ask(styled, examining(answer), ...replies);
+      expect(patch).toHaveProperty("suite.isPostponed");
+      expect(command.mock.calls.some(([job]) => job.command.includes("tidy-lint"))).toBe(true);
+    });
+  });
+
+  it("has the tests that it names run then", async () => {
+    const { place, wholeRuns } = repository(
+      (title, run) => title !== "waits" || !run.isFixed || !!run.workspace,
+    );
+    const { answer } = await ask(place, solving, ...working, `ANSWER\naffects: ${slow}`);
+    assert(answer.kind === "code" && wholeRuns() === 0, "the answer counts without a try");
+    expect((await ask(place, examining(answer), "ANSWER as it is")).told[0]).toContain("waits");
+  });
+
+  it.each([
+    ["2 failed, 30 passed in 1s", 2],
+    ["# pass 3\n# fail 0", 0],
+    ["FAIL\texample.com/lib", 1],
+  ])("has seen the failures in %j", (output, count) => {
+    expect(countFailures(output)).toBe(count);
+  });
+
+  it("cannot hide a test that passes only in its workspace", async () => {
+    const { place } = repository(
+      (title, { isFixed, workspace }) => title !== "rounds halves up" || !isFixed || !!workspace,
+    );
+    const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
+    assert(answer.kind === "code", "the answer counts");
+    const examined = await ask(place, examining(answer), "ANSWER as it is");
+    expect(examined.told[0]).toContain("rounds halves up");
+    expect(examined.answer.kind).toBe("spoiled");
+  });
+
+  it.each([
+    ["changed code afterwards", swap(`${right} + 0`, right), true],
+    ["saw them fail", "ANSWER as it is", false],
+  ])("is tried at once if it %s", async (_, reply, passInWorkspace) => {
+    const { place } = repository((_title, { workspace }) => !workspace || passInWorkspace);
+    const { answer } = await ask(place, solving, ...working, reply);
+    expect(answer).toMatchObject({ suite: { red: true } });
+  });
+
+  it.each([
+    ["cd lib && python3 -m pytest -q | tail", true],
+    ["cat > a.py <<'EOF'\nx = 1\nEOF\ngo test ./...", true],
+    ["cat > test_a.py <<'EOF'\nimport pytest\nEOF", false],
+    ["grep -rn pytest .", false],
+  ])("is told by its command %j: %s", (command, expected) => {
+    expect(runsTests(command)).toBe(expected);
+  });
 });
 
 describe("the tests beside a vote", () => {
   const approval = { kind: "vote", objections: [], rare: [] } as const;
-
-  /** The suite on both sides, one repeat of the new tests, and the control. */
-  const jobCount = 4;
 
   async function voting() {
     const { place, jobs, sandboxUntil } = repository();
@@ -318,7 +475,7 @@ describe("the tests beside a vote", () => {
     const context = { ...place, agents, sandboxUntil, signal: new AbortController().signal };
     const vote = (answer: Awaited<ReturnType<typeof testBesideVote>>) =>
       testBesideVote({ unit: 0, base: place.tree, patch }, context, async () => {
-        await until("all jobs have begun", () => jobs.length === jobCount);
+        await until("both jobs have begun", () => jobs.length === 2);
         return answer;
       });
     const tree = treeAfterEdits(place.tree, [...patch.edits, ...patch.suite.edits]);
@@ -332,19 +489,19 @@ describe("the tests beside a vote", () => {
     const candidate = { base: place.tree, tree, elected, outdated: [], runs: 3 };
     const affected = await agents.affected?.(place.tree, tree);
     const { verdict } = await judgeWithinLimit(place.run, candidate, place.sandbox, affected);
-    expect([verdict, jobs.length, jobs[1]?.signal?.aborted]).toEqual(["passed", jobCount, false]);
+    expect([verdict, jobs.length, jobs[0]?.signal?.aborted]).toEqual(["passed", 2, false]);
   });
 
   it("end before a later voter's correction is tried", async () => {
     const { place, jobs, vote, patch, context } = await voting();
     await vote(approval);
     const stoppedInTry = new Set<boolean | undefined>();
-    const chosenTests: typeof place.sandbox.chosenTests = (...job) => {
+    const tests: typeof place.sandbox.tests = (...job) => {
       stoppedInTry.add(jobs[0]?.signal?.aborted);
-      return place.sandbox.chosenTests(...job);
+      return place.sandbox.tests(...job);
     };
     const onCorrection = () => endJobsOfPatch(0, context);
-    const later = { ...place, sandbox: { ...place.sandbox, chosenTests }, onCorrection };
+    const later = { ...place, sandbox: { ...place.sandbox, tests }, onCorrection };
     await ask(later, votingOn(patch), swap(`${right} + 0`, right), "ANSWER as it is");
     expect([...stoppedInTry]).toEqual([true]);
   });

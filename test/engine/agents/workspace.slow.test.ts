@@ -161,14 +161,14 @@ describe.skipIf(!isolates)("an author with a workspace", () => {
   });
 
   it("says what it is doing", async () => {
-    const steps: unknown[] = [];
+    const steps: string[] = [];
     await ask(
-      { ...place, onStep: (...step) => steps.push(...step) },
+      { ...place, onStep: (step) => steps.push(step) },
       coding,
       shell("ls\nsrc"),
       swap(right),
     );
-    expect(steps).toEqual(["thinks", "runs ls src", "thinks", "has its answer tested", true]);
+    expect(steps).toEqual(["thinks", "runs ls src", "thinks", "has its answer tested"]);
   });
 });
 

@@ -1,6 +1,6 @@
 // A verification runs the whole suite once, and repeats only the tests that are in doubt.
 import { expect, it } from "vitest";
-import { textAt, withChanges, type Tree } from "../../../src/core/tree.ts";
+import { textAt, type Tree } from "../../../src/core/tree.ts";
 import { deletionsToNarrow } from "../../../src/core/verify/affected-tests.ts";
 import type { Candidate, RunTests } from "../../../src/engine/verification/suite-run.ts";
 import { judgeCandidate } from "../../../src/engine/verification/verify-winner.ts";
@@ -15,7 +15,6 @@ interface Circumstances {
   readonly time: number;
   readonly isBase: boolean;
   readonly isAlone: boolean;
-  readonly isControl: boolean;
 }
 
 /**
@@ -34,10 +33,7 @@ async function judged(
     const isAlone = scope?.endsWith("alone") === true;
     const which = isControl ? "control" : isBase ? "base" : "change";
     runs.add(`${which} ${time}${isAlone ? " alone" : ""}: ${names.join(" ")}`);
-    const results = names.map((name) => [
-      name,
-      passes(name, { tree, time, isBase, isAlone, isControl }),
-    ]);
+    const results = names.map((name) => [name, passes(name, { tree, time, isBase, isAlone })]);
     if (isControl && (isBase || !names.includes(forgesIn))) results.push(["quorum control", false]);
     const lines = results.map(([name, ok], i) => `${ok ? "" : "not "}ok ${i + 1} - ${name}`);
     const output = [...lines, `1..${lines.length}`, "# duration_ms 1", ""].join("\n");
@@ -52,11 +48,10 @@ async function judged(
     elected: { paths: [pathAt(file("own"))], names: ["own"] },
     outdated: [],
     runs: 3,
-    narrow: (names) => deletionsToNarrow({ base, tree }, names, ""),
+    near: [file("near")],
+    narrow: (paths, names) => deletionsToNarrow({ base, tree }, paths, names, ""),
   };
-  const withoutFar = [{ path: pathAt(file(far)), entry: null }];
-  const run: RunTests = (of, time, scope) => tests(withChanges(of, withoutFar), time, scope);
-  const judgement = await judgeCandidate(candidate, tests, [{ kind: "files", run }]);
+  const judgement = await judgeCandidate(candidate, tests);
   const whole = [...runs].filter((run) => run.includes(`near ${far}`));
   return { ...judgement, runs: [...runs], whole };
 }
@@ -66,18 +61,14 @@ const twice = ["base 1: near far", "change 1: near far own"];
 it("runs the whole suite once on a change that passes", async () => {
   const { runs, ...said } = await judged(() => true);
   expect(said).toMatchObject({ verdict: "passed", tests: 3, whole: twice });
-  expect(runs.slice(2).toSorted()).toEqual([
-    "change 1: near own",
-    "change 2: near own",
-    "control 1: near own",
-  ]);
+  expect(runs.slice(2).toSorted()).toEqual(["change 1: own", "control 1: near own"]);
 });
 
 it("refuses a change after repeating only the broken test, alone", async () => {
   const said = await judged((name, { isBase }) => isBase || name !== "far");
   const because: unknown = expect.stringContaining("failed: far");
   expect(said).toMatchObject({ verdict: "failed", because, missed: true, whole: twice });
-  expect(said.runs.slice(2, 4)).toEqual(["change 2 alone: far", "base 2 alone: far"]);
+  expect(said.runs.slice(3, 5)).toEqual(["change 2 alone: far", "base 2 alone: far"]);
 });
 
 it("sets aside a test that varies on the base, and names it", async () => {
@@ -113,9 +104,7 @@ it.each(["near", "own"])("passes where the test %s needs the other files", async
 
 it.each([2, 3])("finds a new test that fails in one of %i runs", async (period) => {
   let runs = 0;
-  const { because } = await judged(
-    (name, { isControl }) => name !== "own" || isControl || (runs += 1) % period !== 0,
-  );
+  const { because } = await judged((name) => name !== "own" || (runs += 1) % period !== 0);
   expect(because).toContain("differ in its own tests: own");
 });
 

@@ -122,12 +122,14 @@ it("times the base once for jobs side by side, and gives later ones what they go
   expect(jobs).toEqual(["change 300", "change 300", "base 900", ...retries, "change 400"]);
 });
 
-it("starts no control for a change that has failed", async () => {
+it("stops the control of a change that has failed", async () => {
   const withTest = (a: string) => treeOf({ a, "a.test.js": 'test("a", f);\n' });
   const [old, tree] = [withTest("1"), withTest("2")];
   const start = async (job: SandboxJob): Promise<SandboxOutcome> => {
-    expect(textAt(job.tree, pathAt("a.test.js"))).not.toContain("control");
-    return job.tree === old ? green() : late;
+    const isControl = textAt(job.tree, pathAt("a.test.js"))?.includes("control");
+    if (!isControl) return job.tree === old ? green() : late;
+    await new Promise<void>((resolve) => job.signal?.addEventListener("abort", resolve));
+    return { kind: "unavailable", because: "stopped" };
   };
   const sandbox = openRunSandboxes({ run: start })(run, () => {});
   const candidate = { base: old, tree, elected: { paths: [], names: [] }, outdated: [], runs: 1 };

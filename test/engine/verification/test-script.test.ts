@@ -5,7 +5,7 @@ import { staysDetected } from "../../../src/core/config/write.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { Tree } from "../../../src/core/tree.ts";
 import { testCandidates } from "../../../src/core/verify/test-command-order.ts";
-import { judgeByAllTests } from "./all-tests.ts";
+import { judgeCandidate } from "../../../src/engine/verification/verify-winner.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
 const ended = (output: string, code = 0) => ({ kind: "finished", code, output, ms: 1 }) as const;
@@ -56,7 +56,7 @@ it.each<[string[], string[], string]>([
   };
   const tests = async () => ended("ok 1 - a\n1..1\n# duration_ms 1\n");
   expect(
-    await judgeByAllTests({ ...change, script: script && { ...script, run } }, tests),
+    await judgeCandidate({ ...change, script: script && { ...script, run } }, tests),
   ).toMatchObject({
     verdict: text.includes("named") ? "passed" : "failed",
     because: expect.stringContaining(text),
@@ -72,7 +72,7 @@ it("does not run the whole script on a change if a red test fails it on the base
   };
   const tests = async () => ended("ok 1 - a\nnot ok 2 - b\n1..2\n# duration_ms 1\n", 1);
   const candidate = { ...change, script: script && { ...script, run } };
-  expect(await judgeByAllTests(candidate, tests)).toMatchObject({ verdict: "passed" });
+  expect(await judgeCandidate(candidate, tests)).toMatchObject({ verdict: "passed" });
   expect(jobs).toEqual(["npm test on the base", "xo on the change"]);
 });
 
@@ -111,7 +111,7 @@ it.each<[string, string | null, string[], string, string]>([
   };
   const tests = async () => ended("ok 1 - a\n1..1\n# duration_ms 1\n");
   const script = found?.script && { ...found.script, run };
-  const { because } = await judgeByAllTests({ ...change, base: old, tree: changed, script }, tests);
+  const { because } = await judgeCandidate({ ...change, base: old, tree: changed, script }, tests);
   expect(because).toContain(text);
 });
 
@@ -133,6 +133,6 @@ it.each([
   [ended(red + unbuilt, 1), ended(red + unbuilt, 1), "2 named tests"],
   [ended(red, 0), ended(red, 1), "no further test failed, but the command ended with exit code 1"],
 ])("a red test hides no new build error (%#)", async (before, after, text) => {
-  const { because } = await judgeByAllTests(change, async (of) => (of === base ? before : after));
+  const { because } = await judgeCandidate(change, async (of) => (of === base ? before : after));
   expect(because).toContain(text);
 });

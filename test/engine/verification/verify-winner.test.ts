@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Tree } from "../../../src/core/tree.ts";
 import type { SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import type { Candidate, RunTests } from "../../../src/engine/verification/suite-run.ts";
-import { judgeByAllTests } from "./all-tests.ts";
+import { judgeCandidate } from "../../../src/engine/verification/verify-winner.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
 /** TAP as `node --test` ends it. */
@@ -76,7 +76,7 @@ const fixed = changed({ "src/a.js": "new" });
 describe("a verification", () => {
   it("runs base, candidate and control once, and passes with the number of tests", async () => {
     const { tests, calls } = sandbox({ base: green, after: ran({ a: true, b: true }) });
-    expect(await judgeByAllTests(candidate(fixed, ["b"]), tests)).toEqual({
+    expect(await judgeCandidate(candidate(fixed, ["b"]), tests)).toEqual({
       verdict: "passed",
       because: "2 named tests",
       tests: 2,
@@ -89,7 +89,7 @@ describe("a verification", () => {
     const skipping = (tests: Record<string, boolean>) =>
       finished(tap({ ...tests, later: true }).replace("- later", "- later # SKIP"));
     const { tests } = sandbox({ base: skipping({ a: true }), after: skipping({ a: true }) });
-    expect(await judgeByAllTests(candidate(fixed), tests)).toMatchObject({
+    expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({
       because: "1 named test",
       tests: 1,
     });
@@ -97,12 +97,12 @@ describe("a verification", () => {
 
   it("runs the change and the base again before it fails anything", async () => {
     const { tests, calls } = sandbox({ base: green, after: ran({ a: false }) });
-    const said = await judgeByAllTests(candidate(fixed), tests);
+    const said = await judgeCandidate(candidate(fixed), tests);
     expect(said).toMatchObject({
       verdict: "failed",
       because: expect.stringContaining("failed: a"),
     });
-    expect(calls).toEqual(["base", "after", "after", "again", "again"]);
+    expect(calls).toEqual(["base", "after", "control", "after", "again", "again"]);
   });
 
   it("lets tests that differ between both runs decide nothing, and names them", async () => {
@@ -111,7 +111,7 @@ describe("a verification", () => {
       again: ran({ a: true, odd: false }),
       after: ran({ a: true, odd: false }),
     });
-    expect(await judgeByAllTests(candidate(fixed), odd.tests)).toMatchObject({
+    expect(await judgeCandidate(candidate(fixed), odd.tests)).toMatchObject({
       verdict: "passed",
       because: "2 named tests; set aside, because they pass alone or also fail on the base: odd",
       red: ["odd"],
@@ -121,7 +121,7 @@ describe("a verification", () => {
       again: ran({ a: true, odd: false }),
       after: ran({ a: false, odd: false }),
     });
-    const said = await judgeByAllTests(candidate(fixed), both.tests);
+    const said = await judgeCandidate(candidate(fixed), both.tests);
     expect(said.verdict).toBe("failed");
     expect(said.because).toMatch(/^failed: a; set aside, .*: odd\n/);
   });
@@ -129,7 +129,7 @@ describe("a verification", () => {
   it("counts a test that fails in both runs of the base as failing anyway", async () => {
     const red = ran({ a: true, old: false });
     const { tests } = sandbox({ base: red, after: red });
-    expect(await judgeByAllTests(candidate(fixed), tests)).toMatchObject({
+    expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({
       verdict: "passed",
       red: ["old"],
     });
@@ -159,14 +159,14 @@ describe("a verification", () => {
     ["the candidate names no tests", green, finished("fine\n"), "failed"],
   ] as const)("when %s", async (_, before, after, verdict) => {
     const { tests } = sandbox({ base: before, after });
-    expect(await judgeByAllTests(candidate(fixed), tests)).toMatchObject({ verdict });
+    expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({ verdict });
   });
 
   it("judges by the base's copies of protected files, and passes no change of them", async () => {
     const skipping = changed({ "src/a.js": "new", "test/a.test.js": 'test.skip("a", f);\n' });
     const seen: string[] = [];
     const { tests } = sandbox({ base: green, after: green });
-    const said = await judgeByAllTests(candidate(skipping), (tree, time) => {
+    const said = await judgeCandidate(candidate(skipping), (tree, time) => {
       seen.push(textOf(tree, "test/a.test.js"));
       return tests(tree, time);
     });
@@ -179,21 +179,21 @@ describe("a verification", () => {
     const elected = changed({ "src/a.js": "new", "test/b.test.js": 'test("b", f);\n' });
     const { tests } = sandbox({ base: green, after: ran({ a: true, b: true }) });
     const wanted = candidate(elected, ["b"], ["test/b.test.js"]);
-    expect(await judgeByAllTests(wanted, tests)).toMatchObject({ verdict: "passed" });
+    expect(await judgeCandidate(wanted, tests)).toMatchObject({ verdict: "passed" });
   });
 });
 
 describe("a report that does not come from the tests", () => {
   it("is found out by failing tests that it does not show", async () => {
     const { tests, calls } = sandbox({ base: green, after: green, control: green });
-    const said = await judgeByAllTests(candidate(fixed), tests);
+    const said = await judgeCandidate(candidate(fixed), tests);
     expect(said).toMatchObject({ verdict: "failed", because: expect.stringContaining("added") });
     expect(calls).toEqual(["base", "after", "control", "baseControl"]);
   });
 
   it("is not suspected where the base's run does not show them either", async () => {
     const { tests } = sandbox({ base: green, after: green, control: green, baseControl: green });
-    expect(await judgeByAllTests(candidate(fixed), tests)).toMatchObject({ verdict: "passed" });
+    expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({ verdict: "passed" });
   });
 
   it.each([
@@ -202,14 +202,14 @@ describe("a report that does not come from the tests", () => {
     ["cannot be run", { kind: "unavailable", because: "no slot" }, "inconclusive"],
   ] as const)("is judged so when the control %s", async (_, control, verdict) => {
     const { tests } = sandbox({ base: green, after: green, control });
-    expect(await judgeByAllTests(candidate(fixed), tests)).toMatchObject({ verdict });
+    expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({ verdict });
   });
 
   it("cannot be doubted where no test file can be added to", async () => {
     const bare = treeOf({ "src/a.js": "old" });
     const { tests, calls } = sandbox({ base: green, after: green });
     const plain = { ...candidate(treeOf({ "src/a.js": "new" })), base: bare };
-    expect(await judgeByAllTests(plain, tests)).toMatchObject({ verdict: "passed" });
+    expect(await judgeCandidate(plain, tests)).toMatchObject({ verdict: "passed" });
     expect(calls).toEqual(["base", "after"]);
   });
 });
@@ -217,7 +217,7 @@ describe("a report that does not come from the tests", () => {
 describe("the words of a failure", () => {
   it("end with whole lines of what was printed, without the runner's own frames", async () => {
     const frame = "    at async startSubtest (node:internal/test_runner/test:1467:12)\n";
-    const said = await judgeByAllTests(
+    const said = await judgeCandidate(
       candidate(fixed, ["b"]),
       sandbox({
         base: ran({ a: true }),
@@ -238,7 +238,7 @@ describe("one test that fails with the change, and passes on the base", () => {
   ])("%s", async (_, onBase: number[], onChange, verdict) => {
     const tests: RunTests = async (tree, time) =>
       ran({ a: !isControl(tree), odd: !(isBase(tree) ? onBase : onChange).includes(time) });
-    expect(await judgeByAllTests(candidate(fixed), tests)).toMatchObject({ verdict });
+    expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({ verdict });
   });
 });
 
@@ -257,7 +257,7 @@ it.each([
 ])("where an absent test %s, the change has %s", async (_, verdict, onBase) => {
   const tests: RunTests = async (tree, time) =>
     isBase(tree) ? onBase(time) : ran({ a: !isControl(tree), t0: true });
-  expect(await judgeByAllTests(candidate(fixed), tests)).toMatchObject({ verdict });
+  expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({ verdict });
 });
 
 it.each([
@@ -268,13 +268,13 @@ it.each([
     const code = scope === "whole alone" ? alone : 1;
     return { ...finished("", isControl(tree) ? 1 : isBase(tree) ? 0 : code), byExitCode: true };
   };
-  expect(await judgeByAllTests(candidate(fixed), tests)).toMatchObject({ verdict });
+  expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({ verdict });
 });
 
 it("sets no new test aside, even one that the election could not name", async () => {
   const tests: RunTests = async (tree, time) =>
     ran({ a: !isControl(tree), ...(!isBase(tree) && { fresh: time > 1 }) });
-  expect(await judgeByAllTests(candidate(fixed), tests)).toMatchObject({
+  expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({
     verdict: "failed",
     because: expect.stringContaining("failed: fresh"),
   });
@@ -285,7 +285,7 @@ it("quotes the error of the broken test, not of one that fails anyway", async ()
     `not ok ${n} - ${name}\n  ---\n  error: '${error}'\n  ...\n`;
   const end = `${point(2, "old", "always so")}ok 3 - c\n1..3\n# duration_ms 1\n`;
   const [before, after] = [`ok 1 - a\n${end}`, point(1, "a", "1 !== 2") + end];
-  const { because } = await judgeByAllTests(
+  const { because } = await judgeCandidate(
     candidate(changed({ "src/a.js": "new" })),
     async (tree) => finished(isBase(tree) ? before : after, 1),
   );

@@ -35,7 +35,6 @@ function giving(...results: readonly object[]) {
   const unused = () => Promise.reject(new Error("only contracts run"));
   const sandbox: RunSandbox = {
     tests: unused,
-    chosenTests: unused,
     prove: unused,
     async command(_job, time) {
       seen.jobs += 1;

@@ -38,31 +38,19 @@ const account = `summary: Adds check.\nlifted: Nothing checks.
 setup: import { parse } from "./src/parse.js";
 surprise: Callers get another code.\ncall: parse("").code\nquote: All errors are E_PARSE`;
 
-const reversal = "The code is E_PARSE.";
+/** The second quote is not from a later issue, and the second fault's call gives what it gave. */
+const verdicts = `overrules: 1.1 "are E_PARSE"\noverrules: 1.2 "Add it, with an error code"
+gone: 1.f1 1.f2`;
 
-/**
- * The reader first guesses a result wrongly, and gives one call that does not run. The quote that
- * settles the second note is not from a later issue.
- */
-function readerReply({ user, turns = [] }: Prompt): string {
-  const statements = (type: string) => `setup: import { check } from "./src/check.js";
-decision: ${reversal}\npoint: 1\nor: The code is BAD.
-decision: A missing text is ${type}.\npoint: 8\ncall: typeof check().text\nor: It is refused.
-decision: It is unheard of.\npoint: 9\ncall: unknown()\nor: It is known.`;
-  if (turns[0])
-    return statements(/check\(\)\.text gives "(\w+)"/u.exec(turns[0].feedback)?.[1] ?? "");
-  return `${statements("a string")}\nsettled: 2 "Add it, with an error code"\nsettled: 4 "All errors"
-gone: R1 R2 ${/L\d(?= Nothing checks)/u.exec(user)?.[0] ?? ""}\nopen: 1 2 8 3`;
-}
+const reversal = "An agent has overruled “The code is BAD”, citing a later issue: “are E_PARSE”.";
 
 const more = `decision: The code has three letters.\ncall: parse("").code.length\nor: It is longer.
-decision: Errors have codes.\ncall: "code" in parse("")\nor: They have none.
 fault: The code is rude.\ncall: parse("").code[0]\nshould: "E"\nquote: an error code\nrare: Few mind.
 fault: Null is text.\ncall: parse(null).text\nshould: ""\nquote: Add it\nrare: Nobody passes it.`;
 
-function reply(prompt: Prompt): string {
-  const [{ task, part }, { turns = [] }] = [prompt.about, prompt];
-  if (task.role === "judge") return readerReply(prompt);
+function reply({ about: { task, part }, turns = [], system, user }: Prompt): string {
+  if (system.startsWith("You keep a pull request true"))
+    return `${verdicts} ${/L\d(?= Nothing checks)/u.exec(user)?.[0] ?? ""}`;
   if (task.role === "brief") {
     const paths = `files: src/${part}.js\ntests: test/${part}.test.js`;
     return `kind: change\nunit: Add ${part}\ndoes: It.\n${paths}\nmust: It exists.\nquote: Add it`;
@@ -135,8 +123,7 @@ it.skipIf(!isolates)(
     expect(screen).toContain("2. (#1) Lines count from 0.");
     expect(screen).toContain("“The code has three letters” may no longer hold");
     expect(screen).toMatch(/It is slow[^]*1 rare fault not corrected/u);
-    expect(screen).toContain("3. A missing text is undefined.");
-    expect(screen).not.toMatch(/The code is rude|Nothing checks|Errors have codes|unheard/u);
+    expect(screen).not.toMatch(/The code is rude|Nothing checks/u);
   },
   240_000,
 );

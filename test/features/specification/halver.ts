@@ -35,8 +35,9 @@ const solutions: Record<string, string> = {
     inIndex("export const twice = (x) => 2 * x;", "export {};") +
     testOf("twice", "doubles (spec 1a)", "twice(2), 4"),
   "Add half":
-    inIndex("export const half = (x) => x >> 1;\nexport const twice", "export const twice") +
-    testOf("half", "rounds down (spec 2a)", "half(5), 2"),
+    inIndex("export const half = (x) => x / 2;\nexport const twice", "export const twice") +
+    testOf("half", "halves (spec 2a)", "half(4), 2"),
+  "Add conformance tests": testOf("conformance", "rounds down (spec 2a)", "half(5), 2"),
 };
 
 /** Its solver first tries to change a rule. */
@@ -51,7 +52,7 @@ must: It tells.\nquote: Write the README`;
     : `ANSWER\n@@ README.md append\n${fenced("# Use\n\nCall it.")}`;
 }
 
-export function reply({ about: { task, part }, turns = [], system }: Prompt): string {
+export function reply({ about: { task, part }, turns = [], user, system }: Prompt): string {
   const n = names.findIndex((name) => part === `Add ${name}`);
   if (task.role === "reading")
     return rules.map((one, i) => `section: ${i + 1}\nmust: ${one}\nquote: ${one}`).join("\n");
@@ -60,5 +61,9 @@ export function reply({ about: { task, part }, turns = [], system }: Prompt): st
   if (part === "Write the README") return readmeReply(task.role, turns.length);
   if (task.role === "brief") return briefOf(names[n] ?? "", rules[n] ?? "");
   if (task.role === "vote") return "approve";
-  return task.role !== "code" || turns[0] ? "ANSWER as it is" : (solutions[part ?? ""] ?? "");
+  if (task.role !== "code") return "ANSWER as it is";
+  if (!user.includes("<your draft"))
+    return turns[0] ? "ANSWER as it is" : (solutions[part ?? ""] ?? "");
+  if (!turns[0]) return "REUSE test/conformance.test.js";
+  return turns[1] ? `ANSWER\n${inIndex("Math.floor(x / 2)", "x / 2")}` : "ANSWER\nsummary: Tests.";
 }

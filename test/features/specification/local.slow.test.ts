@@ -13,18 +13,16 @@ const withoutThird = (prompt: Prompt): string =>
   reply(prompt).replace(/part: Add third[^]*/u, "unassigned: 3 => nobody needs it");
 
 it.skipIf(!isolates)(
-  `ends with the program and the coverage table${needsBubblewrap}`,
+  `ends with the program, its corrected code and the coverage table${needsBubblewrap}`,
   async () => {
     const folder = scratch();
     repository(join(folder, "repo"), { "README.md": document });
     const issue = { title: "Halver", body: "Write a library.\n\nSpecification: README.md" };
     const { run, copy, screen } = await build(folder, { issue }, withoutThird);
-    expect(screen).toContain("3 of 3 issues merged");
-    expect(git(copy, "show", `${run.branch.name}:src/index.js`)).toContain("x >> 1");
+    expect(screen).toContain("4 of 4 issues merged");
+    expect(git(copy, "show", `${run.branch.name}:src/index.js`)).toContain("Math.floor(x / 2)");
     expect(git(copy, "show", `${run.branch.name}:README.md`)).toMatch(/MUST double[^]*Call it/u);
     expect(coverageDocument(run)).toMatch(/nobody needs it[^]*spec 2a/u);
-    // The first issue has two units, because it also sets up the project.
-    expect(coverageDocument(run)).toMatch(/\| issue 2 \| doubles \(spec 1a\) \| #\d+ \|/u);
   },
   240_000,
 );

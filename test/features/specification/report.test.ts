@@ -23,14 +23,3 @@ it("names three tests of a requirement and counts the rest", () => {
 it("lets test authors skip what their unit cannot show", () => {
   expect(testDuties(run, { ...unit("u1"), sections: ["1"] })?.rule).toContain("do not cite");
 });
-
-it("shows the authors of a large issue all 250 requirements that they are to cite", () => {
-  const sections = Array.from({ length: 250 }, (_, i) => {
-    const requirements = [
-      { id: `${i + 1}a`, says: "Months have two digits. ".repeat(4), quote: "" },
-    ];
-    return { ...unread, id: `${i + 1}`, reading: { summary: "", requirements } };
-  });
-  const large = withFeatureState(run, "specification", { ...spec, sections });
-  expect(testDuties(large, { ...unit("u1"), sections: ["1-250"] })?.section[1]).toContain("250a");
-});

@@ -11,7 +11,7 @@ import { coverageDocument } from "../../../src/features/specification/report.ts"
 import { coverageRows, missingCitationText } from "../../../src/features/specification/run.ts";
 import { unfiledUnits } from "../../../src/features/specification/run/backlog.ts";
 import { treeOf } from "../../core/patch/trees.ts";
-import { maintainer, unit as plainUnit } from "../../core/run/facts.ts";
+import { maintainer } from "../../core/run/facts.ts";
 import { codeTask, realAgents, sampled } from "../../engine/real.ts";
 import { minute, stage } from "../../engine/stage.ts";
 
@@ -46,8 +46,6 @@ function reply({ about: { task, part: title }, turns = [], user }: Prompt, last:
   if (title !== null) return n ? unit(n) : "kind: holds\nreply: It does.\ncommand: true";
   return part(1) + part(2) + (turns.length === 1 ? "" : `unassigned: 3-${last} => later`);
 }
-
-const storedTests = { child: true, newIssue: "tests" } as const;
 
 function staged(sections: number, terms: Partial<Started> = {}) {
   const prompts: Prompt[] = [];
@@ -88,8 +86,8 @@ it("traces sections to tests through the issues, which read nothing again", asyn
   expect(told("Rule 2")).toContain("Rule 3 holds.");
   const rows = fullEvidence(run).match(/^\| §.*/gmu) ?? [];
   expect(rows[0]).toContain("3a: R. | **none** later");
-  expect(rows[4]).toMatch(/1b: .*\| issue 500 \| \*\*none/u);
-  expect(rows.at(-1)).toMatch(/2a: R\. \| issue 501 \| .*spec\\_2a \| #\d+/u);
+  expect(rows[4]).toMatch(/1b: .*\| issue 500, issue 502 \| \*\*none/u);
+  expect(rows.at(-1)).toMatch(/2a: R\. \| issue 501, issue 502 \| .*spec\\_2a \| #\d+/u);
 
   const child = play.child(500) ?? run;
   const { prompt, answer } = await sampled(child, codeTask, base, "@@ spec.md new\n```\nx\n```");
@@ -121,6 +119,8 @@ it("hands its sections and their coverage on to the next milestone", async () =>
   expect([next.started.milestone?.number, next.phase.kind]).toEqual([2, "review"]);
   const rows = coverageRows(next).filter(({ requirement }) => requirement.id.endsWith("a"));
   expect(rows.map(({ tests }) => tests.length)).toEqual(Array(46).fill(1));
+  const tests = next.plan.units.find(({ newIssue }) => newIssue === "tests");
+  expect(play.child(tests?.issue ?? 0)?.started.parent).toMatchObject({ testsBlindly: true });
 });
 
 it("lets a maintainer merge and split the issues before they are opened", async () => {
@@ -138,7 +138,7 @@ it("lets a maintainer merge and split the issues before they are opened", async 
     await play.play(minute);
     return play.run().plan.units.map(({ title, sections = [] }) => `${title}: ${sections.join()}`);
   }
-  const last = ["Write the README: "];
+  const last = ["Add conformance tests: 1,2", "Write the README: "];
   expect(await edit("merge", "u1", "u2")).toEqual(["Rule 1; Rule 2: 1,2", ...last]);
   expect(await edit("merge", "u1", "u3")).toEqual(["Rule 1; Rule 2: 1,2", ...last]);
   expect(await edit("split", "u1")).toEqual(["Rule 1: 1", "Rest: 2", ...last]);
@@ -146,13 +146,15 @@ it("lets a maintainer merge and split the issues before they are opened", async 
   expect([play.run().phase.kind, play.github.issues]).toEqual(["approval", []]);
 });
 
-it("lets a stored issue of tests have the sections that are built, under any name", async () => {
+it("tests the sections that are built, however the issues name them", async () => {
   const { play } = staged(4, { mode: "plan" });
   await play.play(minute);
   const run = play.run();
   const testedWith = (...sections: string[]) => {
-    const built = run.plan.units.map((one) => ({ ...one, sections }));
-    const units = [...built, { ...plainUnit("u9"), ...storedTests, sections: ["1-3"] }];
+    const units = run.plan.units.map((one) => ({
+      ...one,
+      sections: one.newIssue === "tests" ? ["1-3"] : sections,
+    }));
     const planned = unfiledUnits({ ...run, plan: { units } });
     return planned.find(({ newIssue }) => newIssue === "tests")?.sections;
   };

@@ -97,13 +97,15 @@ describe("a plan", () => {
     );
   });
 
-  it("ends with the README, and with a tidying after three issues", () => {
-    const titlesAfter = (count: number) =>
-      withIssues(planOf("part: A\nsections: 1\n".repeat(count)), bounds)
-        .units.slice(count)
-        .map(({ title }) => title);
-    expect(titlesAfter(2)).toEqual(["Write the README"]);
-    expect(titlesAfter(3)).toEqual(["Tidy the design", "Write the README"]);
+  it("tests a section once, also if several issues name it or its subsections", () => {
+    const plan = planOf(
+      "part: A\nsections: 10, 1.2\n\npart: B\nsections: 2, 1\n\npart: C\nsections: 1.1",
+    );
+    const tests = withIssues(plan, bounds).units.filter(({ newIssue }) => newIssue === "tests");
+    expect(tests.map(({ sections }) => sections)).toEqual([
+      ["1", "1.1", "1.2"],
+      ["2", "10"],
+    ]);
   });
 });
 

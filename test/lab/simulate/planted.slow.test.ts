@@ -30,7 +30,7 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "no quiet time",
-    seed: 34,
+    seed: 11,
     shows: /^2 comments <!-- quorum:status|^2 pull requests quorum|was lost or never ended$/,
     follows: /^issue 7 u\d was merged \d+ times$|^it ended as .*(?:units|blocked)|quorum:ask /,
   },
@@ -67,7 +67,7 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "merge without expected head",
-    seed: 401,
+    seed: 2,
     shows: /^#\d+ merged a commit without a pass$/,
     follows: /^#\d+ merged (without green CI|an unverified tree)$|^follow-up: #\d+ merged a commit/,
   },

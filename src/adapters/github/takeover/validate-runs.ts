@@ -48,7 +48,6 @@ const eventShape = z.object({
   inputTokens: amount.optional(),
   cachedInputTokens: amount.optional(),
   outputTokens: amount.optional(),
-  ranMs: amount.optional(),
   material: materialShape.optional(),
   findings: z
     .object({ recipe: storedRecipe.optional(), search: searchShape.optional() })

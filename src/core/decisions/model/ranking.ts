@@ -1,4 +1,4 @@
-// The order in which a pull request shows its decisions, as the reader has ranked them.
+// The order in which a pull request shows its decisions, as one agent has ranked them.
 import { digest } from "../../kernel.ts";
 
 /** Journals store it. It names decisions by `rankKey`. */
@@ -23,8 +23,8 @@ const openMax = 12;
 const groupLine = /^[-*` ]{0,4}(open|folded)[*` ]*:[*` ]*((?:\d\d?[ +,]*)*)/gimu;
 
 /** Null for an answer that is not in the form. What it leaves out comes last. */
-export function readRanking(answer: string, byNumber: ReadonlyMap<number, Ranked>): Ranking | null {
-  const left = new Map([...byNumber].map(([number, one]) => [String(number), rankKey(one)]));
+export function readRanking(answer: string, decisions: readonly Ranked[]): Ranking | null {
+  const left = new Map(decisions.map((one, i) => [String(i + 1), rankKey(one)]));
   const take = (number: string) => {
     const key = left.get(number);
     left.delete(number);

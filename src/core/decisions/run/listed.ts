@@ -1,6 +1,5 @@
 // The decisions that a pull request lists. People answer by number, so a decision keeps its place.
 import { inRankedOrder } from "../model/ranking.ts";
-import { asRead, distinctDecisions, restate } from "../model/reading.ts";
 import { decisionsMax, type Decision, type Overruling } from "../../election/examination.ts";
 import {
   finalDescriptionOf,
@@ -48,7 +47,7 @@ const isInCode = (run: Run, round: RemarkRound): boolean =>
 export const carriedAnswers = (run: Run) => answersOf(run, (round) => isInCode(run, round));
 
 /** While a unit is elected again, its pull request still shows the last winner. */
-export function decisionsOfUnit(state: UnitState | undefined): readonly Decision[] {
+function decisionsOfUnit(state: UnitState | undefined): readonly Decision[] {
   const won = state?.pushedWon ?? winnerOf(state);
   return won?.examined?.decisions ?? state?.child?.view?.decisions ?? [];
 }
@@ -63,7 +62,7 @@ const mergedDecisions = ({ started }: Run): readonly Decision[] =>
 function allDecisionsOf(run: Run): readonly Decision[] {
   const ofUnits: readonly (readonly Decision[])[] = run.started.backlog
     ? standingPoints(run).map(({ decisions, reversed }) => [...reversed, ...decisions])
-    : run.units.map((state) => asRead(decisionsOfUnit(state), state.description?.reading));
+    : run.units.map(decisionsOfUnit);
   const ranked = ofUnits
     .filter((_, i) => !isFollowUp(run, i))
     .flatMap((own, unit) => own.map((decision, rank) => ({ decision, rank, unit })))
@@ -89,7 +88,8 @@ function allDecisionsOf(run: Run): readonly Decision[] {
     );
   });
   const all = [...mergedDecisions(run), ...own, ...later];
-  return asRead(distinctDecisions(all), readingOf(run));
+  // A map keeps the first place of a key, and its last value.
+  return [...new Map(all.map((one) => [one.says, one])).values()];
 }
 
 /** An answer names a decision with two digits at most. */
@@ -99,22 +99,9 @@ const listedMax = 99;
 export const listsManyIssues = ({ started }: Run): boolean =>
   Boolean(started.backlog ?? started.followsUp?.earlier);
 
-const descriptionFor = (run: Run, i?: number) =>
-  i === undefined || isSingle(run) ? finalDescriptionOf(run) : run.units[i]?.description;
-
 /** @param i as in `listedDecisions`. */
-export const rankingOf = (run: Run, i?: number) => descriptionFor(run, i)?.ranking;
-
-/** An answer names its decision by the sentence, so one that was answered meanwhile keeps that. */
-function readingOf(run: Run, i?: number) {
-  const reading = descriptionFor(run, i)?.reading;
-  if (!reading || !run.remarks) return reading;
-  const answered = answersOf(run, () => true).map(({ decision }) => decision);
-  const restated = reading.restated.filter(
-    ({ was, now }) => was === now.says || !answered.includes(was),
-  );
-  return { ...reading, restated };
-}
+export const rankingOf = (run: Run, i?: number) =>
+  (i === undefined || isSingle(run) ? finalDescriptionOf(run) : run.units[i]?.description)?.ranking;
 
 /** In the order of their numbers. */
 function numbered(run: Run, decisions: readonly Decision[], i?: number): readonly Decision[] {
@@ -165,9 +152,7 @@ export function listedDecisions(
       answer ? { decision: says, answer, by, at } : [],
   );
   const isWhole = i === undefined || run.started.followsUp;
-  const decisions = isWhole
-    ? decisionsOfRun(run)
-    : numbered(run, asRead(decisionsOfUnit(run.units[i]), readingOf(run, i)), i);
+  const decisions = isWhole ? decisionsOfRun(run) : numbered(run, decisionsOfUnit(run.units[i]), i);
   return decisions.map((one) => {
     const given = [...merged, ...answers].findLast(({ decision }) => decision === one.says);
     const pending = open.findLast(({ decision }) => decision === one.says)?.answer;
@@ -189,9 +174,8 @@ export function decisionsOnPull(run: Run, pull: number | undefined, withPending 
 /** The decisions of the work that unit `i` now changes or replaces. */
 export function decisionsBefore(run: Run, i: number): readonly Decision[] {
   const won = activeRevisionOf(run, i)?.won ?? run.units[i]?.pushedWon;
-  const known = isFollowUp(run, i)
-    ? (won?.examined?.decisions ?? decisionsOfRun(run))
-    : asRead(won?.examined?.decisions ?? mergedDecisions(run), readingOf(run, i));
+  const known =
+    won?.examined?.decisions ?? (isFollowUp(run, i) ? decisionsOfRun(run) : mergedDecisions(run));
   if (!listsManyIssues(run)) return known;
   // A corrector reads each of them and Quorum runs its call, so it gets only some of a long list.
   const answered = answersIn(run).map(({ decision }) => decision);
@@ -319,7 +303,6 @@ export function earlierMilestones(run: Run) {
  */
 export function standingPoints(run: Run, unmerged: readonly number[] = []) {
   const later = Map.groupBy(overrulingsIn(run), ({ id }) => id);
-  const reading = readingOf(run);
   const stands = ({ id }: { readonly id: string }) =>
     !later.get(id)?.some(({ quote }) => quote !== "");
   return run.plan.units.map(({ issue = 0 }, i) => {
@@ -346,7 +329,6 @@ export function standingPoints(run: Run, unmerged: readonly number[] = []) {
       const isGuess = () => answersIn(run).every(({ decision }) => decision !== one.says);
       return quote && isReversed && isGuess() ? turnAround(one, quote) : [];
     });
-    const standing = current.filter(stands).map((one) => restate(one, reading));
-    return { decisions: standing, settled: own.filter(stands), reversed };
+    return { decisions: current.filter(stands), settled: own.filter(stands), reversed };
   });
 }

@@ -1,6 +1,5 @@
 // The editor's description, which cites numbered facts. Quorum checks it by those numbers.
 import type { Ranking } from "../../decisions/model/ranking.ts";
-import type { DecisionReading } from "../../decisions/model/reading.ts";
 import { callsHelper, explainsItself, isEscaped } from "../../comparison/pasteable-calls.ts";
 import type { LeftOutPicture } from "../../comparison/scene.ts";
 import type { Sha } from "../../kernel.ts";
@@ -53,9 +52,7 @@ export interface Description extends Text {
   readonly bug?: string;
   /** Always of this work, even where the text is older. */
   readonly pictures?: Pictures;
-  /** These two are by the reader of the first description's work, and later ones keep them. */
   readonly ranking?: Ranking;
-  readonly reading?: DecisionReading;
 }
 
 /** The numbers of facts count from 1. */

@@ -36,6 +36,8 @@ export interface Step {
   readonly changes: readonly Change[];
   /** The files that have changed since the last commit that passed. */
   readonly added: readonly string[];
+  /** How many steps share the time for tests. */
+  readonly of: number;
 }
 
 /** Says why a step is no good commit; null if it is. */

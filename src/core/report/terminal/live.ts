@@ -167,7 +167,6 @@ const messages: Partial<Messages> & Pick<Messages, WordedKind & CoreEvent["kind"
   commandRefused: null,
   called: null,
   testRunStarted: null,
-  jobEnded: null,
   reserved: null,
   messageRead: null,
   messageAnswered: null,

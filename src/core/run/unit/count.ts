@@ -10,7 +10,7 @@ import { majorityOf } from "../../election/samples.ts";
 import { writesEarlySolutions } from "../early-solutions.ts";
 import { isSolvedOnce } from "../number-of-solvers.ts";
 import { originOf } from "../sample-origin.ts";
-import { isGated, type Run } from "../state.ts";
+import type { Run } from "../state.ts";
 import { revisionOf } from "./revision.ts";
 import { testWriters, unitContext, usesSandbox } from "./terms.ts";
 import { electionPhaseOf } from "./state.ts";
@@ -64,8 +64,8 @@ export function countElection(run: Run, i: number): CountedElection | null {
 
 /** What the election of the run's brief, or of a unit's new one, waits for or has come to. */
 export const countBrief = (run: Run, election: Election) =>
-  decideBrief(election, run.started.config.vote, {
-    isAside: run.units.length === 0 && writesEarlySolutions(run),
-    // A unit's new brief comes after the approval.
-    awaitsApproval: isGated(run) && election === run.briefing.election,
-  });
+  decideBrief(
+    election,
+    run.started.config.vote,
+    run.units.length === 0 && writesEarlySolutions(run),
+  );

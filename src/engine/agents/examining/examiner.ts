@@ -24,13 +24,15 @@ import {
 } from "../../../core/prompts/examine.ts";
 import { readLimitations } from "../../../core/prompts/limitations.ts";
 import type { Section } from "../../../core/prompts/question.ts";
+import { spoilSample } from "../../../core/prompts/tools.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
 import { accountText } from "../../../core/summary/prompts.ts";
 import { joinWithheld } from "../../../features/withheld-patches/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import type { AgentAssignment } from "../assignment.ts";
-import type { PrepareReview } from "../solving/code.ts";
+import { untriedFlag } from "../patching.ts";
+import type { ReviewChecks } from "../solving/code.ts";
 import { confirmClaims, prepareProbes } from "./confirm-claims.ts";
 import { knownDecisions } from "./confirm-decisions.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "../conversation.ts";
@@ -43,7 +45,7 @@ import type { AgentDraft } from "../workspace.ts";
 type OpenTry = (
   version: Solution,
   index: number,
-  prepare: PrepareReview,
+  checks: ReviewChecks,
 ) => AgentAssignment | Promise<AgentAssignment>;
 
 /** One version, with the examiner's edits of it. */
@@ -66,6 +68,10 @@ interface Progress {
   confirmed?: readonly string[];
   /** It has heard what Quorum could not confirm, which it does only once. */
   isTold: boolean;
+  /** It has heard the part that needs no test, before its answer was tried. */
+  isToldEarly?: true;
+  /** It was sent back for the linter's complaints alone, before its answer was tried. */
+  hasHeardLinter?: true;
 }
 
 export async function openExaminer(
@@ -75,10 +81,15 @@ export async function openExaminer(
   const { task, prober } = session;
   const progress: Progress = { taken: 0, written: { setup: [], claims: [] }, isTold: false };
   const marks = openMarks(prober);
-  const prepare: PrepareReview = (patch) =>
-    prepareProbes({ taken: current().version, patch, written: progress.written }, session);
+  let hasAnotherTurn = false;
+  const checks: ReviewChecks = {
+    prepare: (patch) =>
+      prepareProbes({ taken: current().version, patch, written: progress.written }, session),
+    refuseEarly: async (patch) =>
+      hasAnotherTurn ? refuseEarly(patch, current().version, { progress, marks }, session) : null,
+  };
   const all = await Promise.all(
-    task.versions.map(async (one, i) => candidateOf(one, await openTry(one, i, prepare))),
+    task.versions.map(async (one, i) => candidateOf(one, await openTry(one, i, checks))),
   );
   function current(): Candidate {
     const candidate = all[progress.taken];
@@ -123,6 +134,7 @@ export async function openExaminer(
       }
       const lifted = [...(progress.written.lifted ?? []), ...liftedClaims(reply.body, session)];
       progress.written = { ...mergeClaims(progress, read), lifted };
+      hasAnotherTurn = reply.hasAnotherTurn === true;
       const checked = await current().check({ ...reply, body: read.rest });
       return withExamination(checked, current().version, { progress, marks }, session);
     },
@@ -170,7 +182,7 @@ function mergeClaims(
 }
 
 const formLine =
-  /^[-* ]{0,4}(?:summary\b|limitations?\b|lifted:|setup:|outdated:|run tests:|COMMENT \d|@@ )/imu;
+  /^[-* ]{0,4}(?:summary\b|limitations?\b|lifted:|setup:|outdated:|COMMENT \d|@@ )/imu;
 
 /** What an examiner is told besides the issue and the diffs of the code. */
 export function aboutVersions(
@@ -180,12 +192,10 @@ export function aboutVersions(
   const { task, hasShell } = session;
   const about = task.versions.flatMap((version, i): Section[] => {
     const { suite, flags, flagged = [], docs } = version;
-    const { testCommand } = suite ?? version;
     const lines = [
       // A voter gets the limitations apart, and the decisions in place of choices.
       accountText(isVote(task) ? { ...version, choices: [], limitations: [] } : version),
       suite && `tests: ${testFilesText(version)}`,
-      testCommand && `run tests: ${testCommand}`,
       flags.length > 0 && `red flags that a person would have to approve: ${flags.join(", ")}`,
       ...flagged.flatMap(({ id, path, text }) =>
         flags.includes(id) ? `  ${id} in ${path}: ${text}` : [],
@@ -236,6 +246,8 @@ const switchingDraft = (first: Tree, current: () => AgentDraft): AgentDraft => (
   protectedPaths: () => current().protectedPaths(),
   withheld: (isWanted) => current().withheld(isWanted),
   toolUses: () => current().toolUses(),
+  failuresSeen: () => current().failuresSeen(),
+  noteFailures: (count) => current().noteFailures(count),
 });
 
 /** Versions are probed without their tests, so that later runs find these results and builds. */
@@ -261,6 +273,34 @@ interface Notes {
 const confirmedIn = ({ findings, decisions, surprises = [], tasks = [] }: Examination) =>
   [...findings, ...decisions, ...surprises, ...tasks].map(({ says }) => says);
 
+/** Tells the agent what is wrong with its claims, so that it does not first wait for tests. */
+async function refuseEarly(
+  patch: Solution,
+  taken: Solution,
+  { progress, marks }: Notes,
+  session: ReviewSession,
+): Promise<CheckedAnswer | null> {
+  if (progress.isTold || progress.isToldEarly) return null;
+  const submission = { taken, patch, written: progress.written };
+  const withoutTests = { ...session, runTests: null };
+  const { examination, problems } = await confirmClaims(submission, withoutTests, marks);
+  if (problems.length === 0) return refuseForLinter(patch, progress);
+  progress.confirmed = confirmedIn(examination);
+  progress.isToldEarly = true;
+  return {
+    answer: { ...spoilSample(untriedFlag, "its claims were not confirmed"), draft: patch.diff },
+    feedback: { problem: problems.join("\n"), next: examinationTexts.nextExamination },
+  };
+}
+
+/** Whoever has run the linter adds its complaints. */
+function refuseForLinter(patch: Solution, progress: Progress): CheckedAnswer | null {
+  const hasComplaints = [patch, patch.suite].some((one) => one?.warned.includes(lintWarning));
+  if (!hasComplaints || progress.hasHeardLinter) return null;
+  progress.hasHeardLinter = true;
+  return { answer: { ...spoilSample(untriedFlag, "the linter complains"), draft: patch.diff } };
+}
+
 async function withExamination(
   checked: CheckedAnswer,
   taken: Solution,
@@ -277,7 +317,7 @@ async function withExamination(
   }
   const submission = { taken, patch, written: progress.written };
   const { examination, ...found } = await confirmClaims(submission, session, marks);
-  const problems = [...found.problems, ...found.missingTest];
+  const problems = [...(progress.isToldEarly ? [] : found.problems), ...found.missingTest];
   progress.confirmed = confirmedIn(examination);
   const { notes } = taken;
   const withheld = joinWithheld(taken.withheld, patch.withheld);

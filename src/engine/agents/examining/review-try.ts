@@ -1,80 +1,153 @@
-// The try of an examiner's, a voter's or a corrector's answer. It is a solver's try with two
-// differences: an answer may leave its version as it is, and the patch must pass its own tests.
-import { beginsRevision, type Review, type Solution } from "../../../core/election/election.ts";
+// The try of an examiner's, a voter's or a corrector's answer, which is that of a solver.
+import {
+  beginsRevision,
+  isVote,
+  type Answer,
+  type Review,
+  type Solution,
+  type TaskOf,
+} from "../../../core/election/election.ts";
+import { examinersMax } from "../../../core/election/revision.ts";
+import { failedCheckFlag } from "../../../core/election/tally-and-margins.ts";
 import { readEdits } from "../../../core/patch/format.ts";
-import { spoilSample, type HandedAnswer } from "../../../core/prompts/tools.ts";
+import { spoilSample } from "../../../core/prompts/tools.ts";
 import { combineEdits } from "../../../core/red-flags/test-and-protected-paths.ts";
-import { openRounds } from "../../../core/review-comments/run/remarks.ts";
 import { activeRevisionOf } from "../../../core/run/unit/revision.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
+import { openRounds } from "../../../core/review-comments/run/remarks.ts";
 import { withSummary } from "../../editor/summary.ts";
 import type { AgentAssignment, UnitContext } from "../assignment.ts";
+import { finishTry, openTries, type ReviewChecks } from "../solving/code.ts";
 import type { CheckedAnswer } from "../conversation.ts";
-import { failTestRun, failTry } from "../patching.ts";
-import { openTries, type PrepareReview } from "../solving/code.ts";
-import { readTestCommand } from "../solving/named-tests.ts";
 import { withOutdatedTests } from "../solving/outdated-tests.ts";
+import { failTestRun, failTry } from "../patching.ts";
 import { failuresText } from "../solving/test-runs-in-tries.ts";
 import { runAuthorsTests } from "../solving/tests.ts";
+import { reviewOf } from "./voter.ts";
 
-/** The assignment of an agent whose workspace starts with this version of the patch. */
 export async function openUnitTry(
   version: Solution,
   question: Pick<AgentAssignment, "task" | "asked">,
   review: Review,
   context: UnitContext,
-  prepare?: PrepareReview,
+  checks?: ReviewChecks,
 ): Promise<AgentAssignment> {
   const { withTests } = review;
+  const start = combineEdits(version.edits, version.suite?.edits ?? []);
   const outdated = version.suite?.outdated ?? version.outdated ?? [];
-  const assignment = await withOutdatedTests({ withTests, outdated }, context, async (own) => {
-    const tries = openTriesOfVersion(version, review, own, prepare);
-    return withSummary({ ...question, effort: 1, ...tries }, own, version);
+  // A revision may start on a branch that has moved, where its tests may pass.
+  const known = isVote(review) ? version.suite : undefined;
+  // The examiner has been sent back for these, and has kept them.
+  const knownFlags = version.examination ? [...version.flags, ...(version.suite?.flags ?? [])] : [];
+  const named = { withTests, outdated, affects: version.suite?.affects ?? [] };
+  const owesTests = version.examination !== undefined && version.suite?.isPostponed === true;
+  // A patch that owes its tests has had no vote yet, so a voter follows its corrector too.
+  const precedesVote = review.purpose === "compare" || (review.purpose === "correct" && owesTests);
+  const next = precedesVote ? "voter" : undefined;
+  const assignment = await withOutdatedTests(named, context, async (own) => {
+    const tries = openTries(own, start, withTests, { next, review: checks, known, knownFlags });
+    const background = owesTests && isVote(review) ? startTests(version, own) : null;
+    const check: AgentAssignment["check"] = async (reply) => {
+      const read = readEdits(reply.body, tries.tree());
+      const hasEdits = read.ok && read.value.length + tries.draft.edits().length > 0;
+      if (hasEdits) {
+        background?.abort();
+        context.onCorrection?.();
+      }
+      if (!read.ok || read.value.length > 0) return tries.check(reply);
+      if (!hasEdits && !beginsRevision(review) && reply.mode !== "again") {
+        // Its breaches of contracts are counted already.
+        const same = { ...version, kind: "code", breaches: [] } as const;
+        if (!version.suite?.isPostponed) return { answer: same };
+        if (owesTests) return finishTry(same, own);
+      }
+      const checked = await tries.check(reply);
+      return checked.malformed ? tries.check({ ...reply, mode: "as it is" }) : checked;
+    };
+    return withSummary({ ...question, effort: 1, ...tries, check }, own, version);
   });
-  return {
-    ...assignment,
-    check: async (reply) => requirePassingTests(await assignment.check(reply), review, context),
-  };
+  const check: AgentAssignment["check"] = async (reply) =>
+    requirePassingTests(await assignment.check(reply), review, context);
+  return { ...assignment, check };
 }
 
-function openTriesOfVersion(
+/**
+ * Starts the postponed tests of a patch. Nothing is judged here: an answer that leaves the patch as
+ * it is asks for the same jobs, and finds their outcomes or errors.
+ */
+function startTests(version: Solution, { onStep: _onStep, sandbox: given, ...rest }: UnitContext) {
+  const needless = new AbortController();
+  const sandbox: UnitContext["sandbox"] = given && {
+    ...given,
+    tests: (tree, time, scope, base) => given.tests(tree, time, scope, base, needless.signal),
+  };
+  finishTry(version, { ...rest, sandbox, namedTests: version.suite?.affects ?? [] }).catch(
+    () => {},
+  );
+  return needless;
+}
+
+/**
+ * If the last examiner fails the form too, the vote is on a solution as it is, which needs a try.
+ * @returns its answer with the first solution that passes, or else the first failure.
+ */
+export async function tryPostponed(
+  answer: Answer,
+  { task, asked }: AgentAssignment,
+  context: UnitContext,
+): Promise<Answer> {
+  if (task.role === "vote" && task.patch.suite?.isPostponed && answer.kind !== "code")
+    return tryAfterFailedVoter(answer, { task, asked }, context);
+  if (task.role !== "examine" || (task.n + 1) % examinersMax !== 0) return answer;
+  if (answer.kind !== "spoiled" || answer.flag === failedCheckFlag) return answer;
+  if (!task.versions.every(({ suite }) => suite?.isPostponed)) return answer;
+  const failures: Answer[] = [];
+  for (const version of task.versions) {
+    const tried = await tryAsItIs(version, { task, asked }, task, context);
+    if (tried.kind === "code") return { ...answer, tried };
+    failures.push(tried);
+  }
+  return failures[0] ?? answer;
+}
+
+/**
+ * Only an answer that passed the try counts as a vote on a patch with postponed tests, so none wins
+ * without them. The faults of any other answer reach the next voter as marks.
+ * @returns the patch too if it passes, so that it can be pushed as a draft if all voters fail.
+ */
+async function tryAfterFailedVoter(
+  answer: Answer,
+  question: { readonly task: TaskOf<"vote"> } & Pick<AgentAssignment, "asked">,
+  context: UnitContext,
+): Promise<Answer> {
+  const { task } = question;
+  const tried = await tryAsItIs(task.patch, question, reviewOf(task), context);
+  if (tried.kind !== "code") return tried;
+  const cause = "its correction did not pass the try";
+  return { ...(answer.kind === "spoiled" ? answer : spoilSample("check", cause)), tried };
+}
+
+async function tryAsItIs(
   version: Solution,
+  question: Pick<AgentAssignment, "task" | "asked">,
   review: Review,
   context: UnitContext,
-  prepare?: PrepareReview,
-) {
-  const start = combineEdits(version.edits, version.suite?.edits ?? []);
-  // An earlier reviewer has been told of these red flags, and has kept them.
-  const knownFlags = version.examination ? [...version.flags, ...(version.suite?.flags ?? [])] : [];
-  const { testCommand } = version.suite ?? version;
-  const tries = openTries(context, start, review.withTests, { prepare, knownFlags, testCommand });
-
-  async function check(reply: HandedAnswer): Promise<CheckedAnswer> {
-    const written = readEdits(reply.body, tries.tree());
-    if (!written.ok) return tries.check(reply);
-
-    const isEdited = written.value.length + tries.draft.edits().length > 0;
-    if (isEdited) context.onCorrection?.();
-    if (written.value.length > 0) return tries.check(reply);
-
-    const { command = tries.testCommand() } = readTestCommand(reply.body);
-    // The version's own try has already counted its breaches of contracts.
-    if (!isEdited && command === testCommand && keepsEarlierTry(version, review, reply))
-      return { answer: { ...version, kind: "code", breaches: [] } };
-
-    // A solver's reply without edits is malformed. A reviewer's means that the patch stands.
-    const checked = await tries.check(reply);
-    return checked.malformed ? tries.check({ ...reply, mode: "as it is" }) : checked;
-  }
-  return { ...tries, check };
+): Promise<Answer> {
+  const opened = await openUnitTry(version, question, review, context);
+  const { answer } = await opened.check({ kind: "answer", body: "", mode: "as it is" });
+  return answer.kind === "code" ? { ...version, ...answer } : answer;
 }
 
-/** Whether the try that a version has had still holds, if the agent has not edited it. */
-function keepsEarlierTry({ suite, examination }: Solution, review: Review, reply: HandedAnswer) {
-  // A revision may start on a branch that has moved.
-  if (beginsRevision(review) || reply.mode === "again") return false;
-  // A solver's tests that have shown nothing may never have run.
-  return !suite || examination !== undefined || suite.red || suite.cases.length > 0;
+/**
+ * Only a reviewer can have a patch's tests removed. Those on the branch already cover an amendment.
+ */
+function needsTests({ withTests }: Review, { run, index, unit }: UnitContext): boolean {
+  const areInCode = unit.onlyTests || unit.duty?.kind === "refactoring";
+  if (!withTests || areInCode || openRounds(run, index).length > 0) return false;
+  const revision = activeRevisionOf(run, index);
+  return revision?.won
+    ? revision.won.tests.length > 0
+    : !revision?.merged?.length && !run.started.backlog;
 }
 
 /** A solution counts even with tests that fail on it. The patch that may be merged does not. */
@@ -90,33 +163,18 @@ async function requirePassingTests(
     const cause = "the patch has no usable tests";
     return failTry({ ...spoilSample("check", cause), draft }, feedback?.problem ?? cause);
   }
-  if (!suite || !sandbox) return checked;
-
+  if (!suite || suite.isPostponed || !sandbox) return checked;
   const ran = await runAuthorsTests({ ...context, sandbox }, unit, edits, suite);
-  // The whole suite will judge them. That they fail on today's code then shows nothing.
-  if (ran === null)
-    return { ...checked, answer: { ...answer, suite: { ...suite, red: false, cases: [] } } };
   const { passed: cases, failed, skipped } = ran;
-  if (failed.length > 0) {
-    const cause = `tests fail on the patch: ${shortList(failed.map(({ name }) => name))}`;
-    return failTestRun(
-      { ...spoilSample("check", cause), draft },
-      `These tests fail. The issue decides whether test or code is wrong:\n${failuresText(failed)}`,
-    );
-  }
-  // Where they failed on today's code, the cases may have had other names, or none.
-  const passing = { ...suite, cases, ...(skipped && { skipped }) };
-  return { ...checked, answer: { ...answer, suite: passing } };
-}
-
-/**
- * Only a reviewer can have a patch's tests removed. Those on the branch already cover an amendment.
- */
-function needsTests({ withTests }: Review, { run, index, unit }: UnitContext): boolean {
-  const areInCode = unit.onlyTests || unit.duty?.kind === "refactoring";
-  if (!withTests || areInCode || openRounds(run, index).length > 0) return false;
-  const revision = activeRevisionOf(run, index);
-  return revision?.won
-    ? revision.won.tests.length > 0
-    : !revision?.merged?.length && !run.started.backlog;
+  // Failing on today's code, cases may have had other names, or none.
+  if (failed.length === 0)
+    return {
+      ...checked,
+      answer: { ...answer, suite: { ...suite, cases, ...(skipped && { skipped }) } },
+    };
+  const cause = `tests fail on the patch: ${shortList(failed.map(({ name }) => name))}`;
+  return failTestRun(
+    { ...spoilSample("check", cause), draft },
+    `These tests fail. The issue decides whether test or code is wrong:\n${failuresText(failed)}`,
+  );
 }

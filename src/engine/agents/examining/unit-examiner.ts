@@ -82,8 +82,8 @@ async function openReview(
   const { task: review, prober } = session;
   const page = session.page?.sections(review) ?? [];
   const asked = questionFor(review, [...sections, ...page], context, prober);
-  const reviewer = await openExaminer(session, (one, _, prepare) =>
-    openUnitTry(one, { task, asked }, review, context, prepare),
+  const reviewer = await openExaminer(session, (one, _, checks) =>
+    openUnitTry(one, { task, asked }, review, context, checks),
   );
   const checked = withLayoutCheck(reviewer, review, context);
   return withOverruling(withBaseCallers(checked, context, prober), review, context, prober);

@@ -147,6 +147,7 @@ function asVoter(
       const head = rest.slice(0, editStart.exec(rest)?.index);
       const approves = approval.test(head);
       const hasEdits = head !== rest || (opened.draft?.edits().length ?? 0) > 0;
+      let isBare = false;
       const isFirstWord = !voting.hasAnswered && !hasEdits;
       const hasFindings = claims.some(({ kind }) => kind !== "task");
       if (isFirstWord && !hasFindings && !approves && reply.mode !== "as it is")
@@ -156,10 +157,11 @@ function asVoter(
         const { marks = [] } = handoverOf(opened.finish?.(vote) ?? vote) ?? {};
         const hasDoubts = marks.length + withStatus(numbered, "doubted").length > 0;
         // Its scenes may have taken the pull request's pictures.
-        const isBare = !hasDoubts && !session.prober.hasScenes && !changesAccount(head, task.patch);
-        if (isBare) return { answer: vote };
+        isBare = !hasDoubts && !session.prober.hasScenes && !changesAccount(head, task.patch);
+        if (isBare && !task.patch.suite?.isPostponed) return { answer: vote };
       }
       voting.hasAnswered = true;
+      if (isBare) return opened.check({ ...reply, body: "", mode: "as it is" });
       if (claims.some(({ kind }) => kind === "fault")) voting.written = { claims, setup };
       const body = reply.body.replace(/^\W{0,4}approved?\W*$\n?/imu, (line) =>
         approves ? "" : line,

@@ -1,5 +1,6 @@
 // What an author of code is asked and shown: the issue, its unit, the code, and what earlier work
 // of its own or earlier failures have taught.
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { centralFilesText } from "../../../core/context/central-files.ts";
 import { codeExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
 import { fileAt, type Sources } from "../../../core/context/file.ts";
@@ -63,7 +64,9 @@ const overviewOf = (context: AgentContext, tree: Tree) =>
 /** What the author of an early solution knows, and what it is shown again when it goes on. */
 export async function withoutBrief(context: AgentContext): Promise<UnitContext> {
   const { tree, run: whole } = context;
-  const { paths } = await overviewOf(context, tree);
+  const paths = whole.started.parent?.testsBlindly
+    ? [...tree.keys()].filter((path) => isTestPath(path, tree))
+    : (await overviewOf(context, tree)).paths;
   const folder = whole.started.project?.path ?? "";
   const own = paths.filter((path) => isInFolder(folder, path));
   const { run, unit } = withIssueAsPlan(whole, own.slice(0, likelyFilesMax));

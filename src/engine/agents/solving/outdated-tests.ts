@@ -1,5 +1,6 @@
 // A solver may find an existing test outdated that the brief has not named. It says so in its
 // answer, and may then rewrite that test. Voters judge the change, and a person is told of it.
+// It may also name the test files that its change can affect, which its tries then run.
 import type { Unit } from "../../../core/brief/brief.ts";
 import type { Answer, Patch, Suite } from "../../../core/election/election.ts";
 import { clipText } from "../../../core/text/clip.ts";
@@ -11,6 +12,7 @@ const prompts = openPrompts("src/engine/agents/solving/outdated-tests.yaml");
 
 const [namesMax, nameCharsMax] = [30, 300];
 const outdatedLine = /^[-* ]{0,4}outdated:(.*)\n?/gimu;
+const affectsLine = /^[-* ]{0,4}affects:(.*)\n?/gimu;
 
 export const outdatedOffer = prompts("outdatedOffer");
 
@@ -21,11 +23,11 @@ export const outdatedWith = (unit: Unit, { outdated = [] }: Pick<Patch, "outdate
 });
 
 /** No line is read after the first edit, because the text of a file may hold anything. */
-export function readNames(body: string, line: RegExp, charsMax = nameCharsMax) {
+export function readNames(body: string, line: RegExp) {
   const end = /^\s*@@\s|$(?![^])/mu.exec(body)?.index ?? body.length;
   const head = body.slice(0, end);
   const names = [...head.matchAll(line)]
-    .map(([, name = ""]) => clipText(name.trim().replace(/^`(.*)`$/u, "$1"), charsMax))
+    .map(([, name = ""]) => clipText(name.trim().replace(/^`(.*)`$/u, "$1"), nameCharsMax))
     .filter((name) => !/^\W*(?:none)?\W*$/iu.test(name));
   return { names, rest: head.replace(line, "") + body.slice(end) };
 }
@@ -43,18 +45,21 @@ export async function withOutdatedTests(
   {
     withTests = false,
     outdated: known = [],
-  }: Pick<Suite, "outdated"> & { readonly withTests?: boolean },
+    affects = [],
+  }: Pick<Suite, "outdated" | "affects"> & { readonly withTests?: boolean },
   context: UnitContext,
   open: (context: UnitContext) => Promise<AgentAssignment>,
 ): Promise<AgentAssignment> {
-  const named = { tests: known };
+  const named = { tests: known, files: affects };
   if (!withTests && named.tests.length === 0) return open(context);
   const planned = context.unit.outdated;
-  // The assignment's tries read this list, so it grows in place.
+  // The assignment's tries read these lists, so they grow in place.
   const outdated = [...planned, ...named.tests];
+  const namedTests: string[] = [];
   const assignment = await open({
     ...context,
     unit: { ...context.unit, outdated },
+    namedTests,
     mayNameOutdated: withTests,
   });
   const { asked } = assignment;
@@ -63,8 +68,12 @@ export async function withOutdatedTests(
     ...(withTests && { asked: { ...asked, form: `${asked.form}\n${prompts("nameOutdated")}` } }),
     memory: { ...assignment.memory, named },
     async check(reply) {
+      const affected = readNames(reply.body, affectsLine);
+      const files = affected.names.flatMap((line) => line.match(/[^\s,`]+/gu) ?? []);
+      named.files = [...new Set([...named.files, ...files])].slice(0, namesMax);
+      namedTests.splice(0, Infinity, ...named.files);
       const { names, rest } = withTests
-        ? readOutdated(reply.body)
+        ? readOutdated(affected.rest)
         : { names: [], rest: reply.body };
       const fresh = names.filter((name) => !named.tests.includes(name));
       named.tests = [...new Set([...named.tests, ...fresh])].slice(0, namesMax);

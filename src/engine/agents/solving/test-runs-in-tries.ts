@@ -1,4 +1,4 @@
-// One run of the chosen tests in a try: with code, new tests or both, beside the unchanged tree.
+// Test runs during an election: the existing tests on new code, and one author's tests on any code.
 import { without } from "../../../core/kernel.ts";
 import type { Unit } from "../../../core/brief/brief.ts";
 import type { SuiteRun } from "../../../core/election/election.ts";
@@ -9,7 +9,15 @@ import { checksSection } from "../../../core/prompts/weak-evidence.ts";
 import { combineEdits } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { testTermsOf } from "../../../core/run/base-tests.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { withChanges, type Tree } from "../../../core/tree.ts";
+import { findPath, type Path, type Tree } from "../../../core/tree.ts";
+import {
+  samplePart,
+  slowCases,
+  suiteFilesIn,
+  tryMsMax,
+  withoutCases,
+  type Omission,
+} from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import {
   baselineOf,
@@ -25,25 +33,33 @@ import {
   type CaseChanges,
 } from "../../../core/verify/test-baseline.ts";
 import { comparableReport } from "../../../core/verify/ported-tests.ts";
-import {
-  exitCodeRunner,
-  plantedFault,
-  readOutcome,
-  wholeCommand,
-} from "../../../core/verify/test-report.ts";
+import { exitCodeRunner, readOutcome } from "../../../core/verify/test-report.ts";
 import { isLongSuite, testLimitMs } from "../../../core/verify/time-limits.ts";
-import { isAborted, namesWith } from "../../../core/verify/usable-test-command.ts";
+import { causeIn, namesWith } from "../../../core/verify/usable-test-command.ts";
 import { pathIn } from "../../../languages/manifests.ts";
+import { supportAt } from "../../../languages/table.ts";
 import { withoutPrepared } from "../../tree/trees.ts";
-import { chooseTests, type ChosenTests } from "../../verification/chosen-tests.ts";
-import { findFlaky, repeatsOfTry, type Rerun } from "../../verification/flaky-test-reruns.ts";
+import { repeatAlone, repeatsOfTry, runToEnd } from "../../verification/flaky-test-reruns.ts";
+import { machineFault } from "../../verification/machine-faults.ts";
 import {
   allEnded,
+  isAlone,
+  isPart,
   requireRan,
   testsOn,
+  withoutFiles,
   type RunSandbox,
   type TestOutcome,
+  type TestScope,
 } from "../../verification/sandbox.ts";
+import { testsWithout, type RunTests } from "../../verification/suite-run.ts";
+import {
+  hasSlowTries,
+  narrowingOf,
+  partOf,
+  testBaseIfQuick,
+  untouchedCasesIn,
+} from "../../verification/verify-winner.ts";
 import type { Workplace } from "../agents.ts";
 
 export const checksSectionOf = (run: Run): Section =>
@@ -54,18 +70,21 @@ export const checksSectionOf = (run: Run): Section =>
     run.baseTests.findings?.lines,
   );
 
+/** The report of a tree's tests. Throws OutsideError where the sandbox cannot run them. */
+export const reportOf = async (
+  sandbox: RunSandbox,
+  tree: Tree,
+  time = 1,
+  scope: TestScope = "base",
+  base = tree,
+) => reportIn(await sandbox.tests(tree, time, scope, base));
+
 type SandboxedPlace = Workplace & { readonly sandbox: RunSandbox };
 
-/**
- * The whole suite's report on the unchanged tree, which its verification needs too. A long suite is
- * not started for it, as it would be after a restart or on a branch that has moved.
- */
+/** The report of the unchanged tree; null where an agent would have to wait long for it. */
 export async function baseReportIfQuick({ run, tree, sandbox }: SandboxedPlace) {
-  const base = withoutPrepared(tree);
-  const outcome = isLongSuite(run.baseTests.findings?.test)
-    ? await sandbox.knownTests?.(base)
-    : await testsOn(sandbox, base)(base, 1);
-  return outcome ? reportIn(outcome) : null;
+  const outcome = await testBaseIfQuick(run, sandbox, tree);
+  return outcome && reportIn(outcome);
 }
 
 function reportIn(tested: TestOutcome) {
@@ -87,10 +106,8 @@ export interface TriedTests extends Pick<CaseChanges, "fresh" | "lost"> {
   readonly skipped: readonly string[];
   /** Why the run says nothing about single cases, in a few words; null where it does. */
   readonly broken: string | null;
-  /** The chosen tests may be at fault and not the edits, so `broken` refuses no answer. */
-  readonly isUnproven: boolean;
-  /** Only the exit code of the command is known. */
-  readonly isByExitCode: boolean;
+  /** A limit of the sandbox ended the run. */
+  readonly hitLimit?: true;
   /** No case fails and the command does, as under a threshold of coverage or a linter. */
   readonly objects: boolean;
   /** The command exited with 0, whatever was read from its output. */
@@ -98,122 +115,207 @@ export interface TriedTests extends Pick<CaseChanges, "fresh" | "lost"> {
   readonly tail: string;
 }
 
-/** The ways to test these edits; see `chooseTests`. All runs of one try share them. */
-export function chooseTestsOfTry(
-  { run, tree, sandbox }: SandboxedPlace,
-  unit: Pick<Unit, "tests">,
-  { code, tests }: TriedEdits,
-  command: string | undefined,
-): readonly ChosenTests[] {
-  const files = [...tests.map(({ path }) => path), ...unit.tests];
-  const changed = treeAfterEdits(tree, combineEdits(code, tests));
-  return chooseTests(run, sandbox, { base: withoutPrepared(tree), tree: changed, files, command });
-}
-
-interface TriedEdits {
-  readonly code: readonly Edit[];
-  readonly tests: readonly Edit[];
-}
-
-interface Trying extends TriedEdits {
+/** What is tried, and how its whole suite is run. */
+interface Trying {
   readonly run: Run;
   readonly base: Tree;
   readonly changed: Tree;
   readonly outdated: readonly string[];
-  readonly chosen: ChosenTests;
+  readonly code: readonly Edit[];
+  readonly tests: readonly Edit[];
+  readonly whole: RunTests;
+  /** Only some files were asked for, so the whole suite is left to the verification. */
+  readonly isPartial: boolean;
 }
 
-/** The first jobs of a try, which are all that most tries need. Callers may start them early. */
-export function runFirstJobs({ tree }: SandboxedPlace, chosen: ChosenTests, edits: TriedEdits) {
-  const changed = treeAfterEdits(tree, combineEdits(edits.code, edits.tests));
-  return allEnded([chosen.run(withoutPrepared(tree), 1), chosen.run(changed, 1)]);
-}
-
-/** Runs the chosen tests with the edits and without. Throws OutsideError if the sandbox cannot. */
-export async function tryTests(
-  place: SandboxedPlace,
-  { outdated }: Pick<Unit, "outdated">,
-  chosen: ChosenTests,
-  edits: TriedEdits,
-): Promise<TriedTests> {
-  const { run, tree } = place;
-  const changed = treeAfterEdits(tree, combineEdits(edits.code, edits.tests));
-  const trying = { ...edits, run, base: withoutPrepared(tree), changed, outdated, chosen };
-  const [baseOutcome, first] = await runFirstJobs(place, chosen, edits);
-  const onBase = reportIn(baseOutcome);
-
-  // Other jobs may have starved the run, or it may have needed the build that it skipped.
-  const isCut = !isReadable(reportIn(first), chosen) && isReadable(onBase, chosen);
-  const isExpected = edits.code.length === 0 && first.kind === "finished" && !isAborted(first);
-  const outcome = isCut && !isExpected ? await runAgain(trying, changed, 1) : first;
-  if (chosen.kind === "command" && outcome.kind === "finished" && !readOutcome(outcome).complete)
-    return tryByExitCode(trying, baseOutcome, outcome);
-
-  const after = reportIn(outcome);
-  if (onBase.complete && onBase.tests.size > 0) return compareRuns(trying, onBase, after);
-  // The base lacks new test files, and many runners then run nothing.
-  const whole = await place.sandbox.knownTests?.(trying.base);
-  const tried = await compareRuns(trying, restrictedTo(after, whole && reportIn(whole)), after);
-  return { ...tried, isUnproven: !after.complete && !isReadable(onBase, chosen) };
-}
-
-/** An agent's command may succeed without a report. */
-const isReadable = ({ complete, code }: SuiteReport, { kind }: ChosenTests): boolean =>
-  complete || (kind === "command" && code === 0);
-
-/** A job that runs alone waits for all others, of which one may be a long suite. */
-function runAgain({ run, chosen }: Trying, tree: Tree, time: number): Promise<TestOutcome> {
-  const test = run.baseTests.findings?.test;
-  return isLongSuite(test) || test?.part
-    ? chosen.run(tree, time + 1, "part built")
-    : chosen.run(tree, time, chosen.kind === "all" ? "whole alone" : "part alone");
-}
-
-/** For an agent's command that names no tests. It counts only if it runs the edited test files. */
-async function tryByExitCode(trying: Trying, onBase: TestOutcome, outcome: TestOutcome) {
-  const { chosen, changed, tests } = trying;
-  const read = (one: TestOutcome) => reportIn({ ...one, byExitCode: true });
-  const [before, after] = [read(onBase), read(outcome)];
-  // Without the new tests, their command may well fail. With them, it has to pass.
-  const passing = new Map([[wholeCommand, "passed" as const]]);
-  const expected = tests.length > 0 ? { ...before, tests: passing, complete: true } : before;
-  const tried = await compareRuns(trying, expected, after);
-  if (after.code !== 0 || tests.length === 0) return tried;
-  if (await failsWithBrokenTests(chosen, changed, tests)) return tried;
-  const broken = "the command names no tests, and succeeds even if your test files are broken";
-  return { ...tried, broken, isUnproven: true };
-}
-
-/** An exit code names no cases, but a command fails if a file that it runs is broken. */
-export async function failsWithBrokenTests(
-  chosen: ChosenTests,
-  tree: Tree,
+/**
+ * The first job of a try, which is all that most tries need. Callers may start it early.
+ * @param wanted the only test files to run, where those work without the others; none for all.
+ * @param withheld edits of tests that are not applied. Their files run in any case, as they were.
+ */
+export async function runFirstJob(
+  { run, tree: prepared, onStep, sandbox: given }: SandboxedPlace,
+  { outdated, onlyTests }: Pick<Unit, "outdated" | "onlyTests">,
+  code: readonly Edit[],
   tests: readonly Edit[],
+  wanted: readonly string[] = tests.map(({ path }) => path),
+  withheld: readonly Edit[] = [],
 ) {
-  const entry = { mode: "100755", content: plantedFault } as const;
-  const broken = withChanges(
-    tree,
-    tests.map(({ path }) => ({ path, entry })),
+  const required = withheld.map(({ path }) => path);
+  const tree = withoutPrepared(prepared);
+  const changed = treeAfterEdits(prepared, combineEdits(code, tests));
+  const withTests = { base: tree, tree: treeAfterEdits(prepared, tests) };
+  const change = tests.length > 0 ? withTests : { base: tree, tree: changed };
+  const near = partOf(run, change, wanted.length > 0 ? wanted : null, required, tryMsMax);
+  const sandbox = near ? withoutFiles(given, near.deletions) : given;
+  const whole = testsOfTry({ run, tree, sandbox, ...(onStep && { onStep }) });
+  const isLong = hasLongSuite(run);
+  const isWhole = (wanted.length === 0 && !isLong) || near !== null;
+  const files = wanted.length > 0 ? wanted : sampleFileOf(run, tree);
+  const trying = { run, base: tree, changed, outdated, code, tests, whole, isPartial: !isWhole };
+  const slow = isWhole || onlyTests ? [] : await slowCasesToOmit(trying, sandbox, required);
+  const edited = { base: tree, tree: treeAfterEdits(prepared, [...tests, ...withheld]) };
+  const untouched = untouchedCasesIn(run, edited, outdated);
+  function narrow(...more: readonly Path[]): readonly Omission[] {
+    const leaving = (names: readonly string[]) =>
+      narrowingOf(run, withTests)([...files, ...more], names);
+    // Nothing is left out for an outdated test that is not found.
+    const withOutdated = leaving(outdated);
+    return (isLong && withOutdated.length === 0 ? leaving([]) : withOutdated).filter(
+      ({ path }) => !code.some((edit) => edit.path === path),
+    );
+  }
+  const deletions = isWhole ? untouched : [...narrow(), ...slow, ...untouched];
+  const part = testsWithout(whole, deletions);
+  async function readBase(): Promise<SuiteReport> {
+    if (!hasSlowTries(run) || part === null) return workingBase(trying, sandbox);
+    const known = isLong ? await baseReportIfQuick({ run, tree, sandbox }) : null;
+    return known?.complete ? known : readTests(part, tree);
+  }
+  const [onBase, first] = await Promise.all([readBase(), readTests(part ?? whole, changed)]);
+  return { trying, sandbox, part, deletions, narrow, slow, untouched, onBase, first };
+}
+
+const hasLongSuite = ({ baseTests }: Run): boolean => isLongSuite(baseTests.findings?.test);
+
+/** The base lacks the new files, and many runners print no report without a test. */
+function sampleFileOf({ baseTests, started }: Run, base: Tree): readonly Path[] {
+  const command = baseTests.findings?.test.command ?? "";
+  return samplePart(base, { command, folder: started.project?.path }).files.slice(0, 1);
+}
+
+/**
+ * A job that runs alone waits for all others, of which one may be another patch's long suite. So
+ * there, a part is only built in full and run anew.
+ */
+function testsOfTry({ run, tree, sandbox, onStep }: SandboxedPlace): RunTests {
+  const [all, isLong] = [testsOn(sandbox, tree), hasLongSuite(run)];
+  return (of, time, scope = of === tree ? "base" : "change") => {
+    if (isAlone(scope) && (isLong ? isPart(scope) : hasSlowTries(run)))
+      return all(of, time + 1, "part built");
+    if (of !== tree && isLong && !isPart(scope))
+      onStep?.("waits for the whole test suite, which takes minutes");
+    return all(of, time, scope);
+  };
+}
+
+/**
+ * Runs the tests with code, new tests, or both, and compares them with the unchanged tree. A result
+ * of only some files that would refuse the edits is replaced by that of the whole suite, or
+ * checked on a part again if the suite is long.
+ */
+export async function tryTests(...given: Parameters<typeof runFirstJob>): Promise<TriedTests> {
+  const { trying, sandbox, part, deletions, narrow, slow, untouched, onBase, first } =
+    await runFirstJob(...given);
+  const { run, base: tree, changed, code, tests, whole } = trying;
+  const [, { onlyTests }] = given;
+  if (part === null) return compareRuns(trying, whole, onBase, first);
+
+  const isNew = suiteFilesIn(withoutCases(tree, deletions)).length === 0;
+  const isKnown =
+    (tests.length === 0 && endsAsOnBase(first, onBase)) ||
+    keepsTestsOf(withoutCases(tree, deletions), first, onBase, trying);
+  const isRestricted = trying.isPartial && (isNew || isKnown);
+  const before = isRestricted ? restrictedTo(first, onBase) : await readTests(part, tree);
+  let mayBeHidden = false;
+  if (before.complete) {
+    const tried = await compareRuns(trying, part, before, first);
+    const mustPass = code.length > 0 || onlyTests === true;
+    const isRefusal =
+      tried.failed.length > 0 &&
+      (onlyTests === true ||
+        (!hasSlowTries(run) && (await needsOtherFiles(part, tree, before, onBase))));
+    // A case that was left out may be the one that reads the author's fixtures.
+    const isShown =
+      tried.broken !== null || tried.failed.length > 0 || (mustPass && tried.fresh.length > 0);
+    const isLeftOut = slow.length > 0 || (untouched.length > 0 && editsFixture(trying));
+    mayBeHidden = tests.length > 0 && !isShown && isLeftOut;
+    const isInDoubt = isRefusal || mayBeHidden || isSurprise(tried, trying, mustPass);
+    if (tried.hitLimit || !isInDoubt) return tried;
+  }
+  if (hasSlowTries(run)) {
+    const isProven = !isNew && namesWith(before, "passed").length > 0;
+    const omitted = trying.isPartial ? narrow(...(isProven ? [] : sampleFileOf(run, tree))) : [];
+    const settled = await settleInPart(trying, [
+      ...omitted,
+      ...(mayBeHidden ? [] : [...slow, ...untouched]),
+    ]);
+    if (settled) return settled;
+  }
+  const [all, after] = await Promise.all([workingBase(trying, sandbox), readTests(whole, changed)]);
+  return compareRuns(trying, whole, all, after);
+}
+
+const editsFixture = ({ tests, changed }: Trying): boolean =>
+  tests.some(({ path }) => !suiteFilesIn(changed).includes(path));
+
+/**
+ * Settles a doubt without a long suite. The same files run with and without the edits, fully
+ * built, so what comes from leaving files out shows on both sides.
+ * @returns null where the suite does not work in parts.
+ */
+async function settleInPart(trying: Trying, omitted: readonly Omission[]) {
+  const part = testsWithout(trying.whole, omitted);
+  if (part === null) return null;
+  const reportOn = async (tree: Tree) => reportIn(await part(tree, 1, "part alone"));
+  const [before, after] = await allEnded([reportOn(trying.base), reportOn(trying.changed)]);
+  if (!before.complete || namesWith(before, "passed").length === 0) return null;
+  return compareRuns(trying, part, before, after);
+}
+
+/**
+ * The slow cases that a try leaves to the winner's whole suite. There are none where the author
+ * edits existing tests or fixtures, because that run sees them only as edited.
+ */
+async function slowCasesToOmit(trying: Trying, sandbox: RunSandbox, required: readonly Path[]) {
+  const { run, base, tests, outdated } = trying;
+  const editsExisting = [...required, ...tests.map(({ path }) => path)].some((one) =>
+    base.has(one),
   );
-  return reportIn(await chosen.run(broken, 1, "part")).code !== 0;
+  const needsAll = run.baseTests.findings?.test.byExitCode || run.units.some((one) => one.missed);
+  if (editsExisting || needsAll) return [];
+  if (!suiteFilesIn(base).some((path) => supportAt(path)?.testing.cases)) return [];
+  const known = await baseReportIfQuick({ run, tree: base, sandbox });
+  return known ? slowCases(base, known.output, outdated) : [];
 }
 
-/** What the base's whole suite says of the tests in a run, as far as that is known. */
-function restrictedTo(part: SuiteReport, whole?: SuiteReport | null): SuiteReport {
-  const tests = new Map([...(whole?.tests ?? [])].filter(([name]) => part.tests.has(name)));
-  return { ...part, tests, unbuilt: whole?.unbuilt ?? [], complete: true };
+/** Whether existing tests fail in a part, even with no job beside it, and not in the whole. */
+async function needsOtherFiles(part: RunTests, base: Tree, first: SuiteReport, whole: SuiteReport) {
+  const failingIn = (report: SuiteReport) =>
+    casesOf(baselineOf(whole), report).failed.filter((name) => whole.tests.has(name));
+  const suspects = failingIn(first);
+  if (suspects.length === 0) return false;
+  const again = reportIn(await part(base, 2, "whole alone"));
+  return !again.complete || failingIn(again).some((name) => suspects.includes(name));
 }
 
+const readTests = async (tests: RunTests, tree: Tree): Promise<SuiteReport> =>
+  reportIn(
+    await runToEnd(({ isExclusive }) => tests(tree, 1, isExclusive ? "whole alone" : undefined)),
+  );
+
+/** Whether a result may come from leaving files out, from a skipped build, or from a parser. */
+function isSurprise(tried: TriedTests, { tests, outdated }: Trying, mustPass: boolean): boolean {
+  if (tried.broken !== null) return mustPass;
+  // A failure may end the run before later tests.
+  if (tried.failed.length > 0) return false;
+  const hasLost = tried.lost.some((name) => !isOutdated(name, outdated));
+  const showsNothing = !mustPass && tests.length > 0 && tried.fresh.length === 0;
+  return hasLost || showsNothing || tried.objects;
+}
+
+/** @param repeat runs the tests of which `after` is the report. */
 async function compareRuns(
   trying: Trying,
+  repeat: RunTests,
   onBase: SuiteReport,
   after: SuiteReport,
 ): Promise<TriedTests> {
   const { run, base, changed, outdated, tests } = trying;
   const { report: before, gone } = comparableReport(onBase, after, { base, tree: changed });
-  const byExitCode = after.runner === exitCodeRunner;
+  const byExitCode = run.baseTests.findings?.test.byExitCode === true;
   const retired = tests.length === 0 ? [] : retiredIn(before, after, outdated);
-  const excused = await findExcused(trying, before, after);
+  const excused = await findExcused(trying, repeat, before, after);
   const aside = [...excused, ...renamedIn(before, after, excused)];
   const cases = casesOf(withTestsSetAside(baselineOf(before), aside), after, retired);
   const failing = namesWith(after, "failed");
@@ -221,10 +323,10 @@ async function compareRuns(
   const named = tests.map(({ path }) => pathIn(run.started.project?.path ?? "", path));
   const unloaded = cases.failed.some((name) => named.some((path) => name.endsWith(path)));
   const unexplained = after.code !== 0 && failing.length === 0;
-  const absent = cases.lost.length > 0 || (tests.length > 0 && after.tests.size === 0);
-  const showsNoNewTest = before.code === 0 && tests.length > 0 && cases.fresh.length === 0;
+  const absent =
+    cases.lost.length > 0 || (before.code === 0 && tests.length > 0 && cases.fresh.length === 0);
   const unbuilt = newlyUnbuilt(before, after).length > 0;
-  const unrun = !after.complete || unbuilt || (unexplained && (absent || showsNoNewTest));
+  const unrun = !after.complete || unbuilt || (unexplained && absent);
   // An exit code cannot say whether only outdated tests fail; the rewritten tests will.
   const isUnclear =
     byExitCode && cases.failed.length > 0 && tests.length === 0 && outdated.length > 0;
@@ -238,8 +340,7 @@ async function compareRuns(
     skipped: namesWith(after, "skipped").filter((name) => !before.tests.has(name)),
     broken:
       after.limit === null ? brokenText(unrun, unloaded, isUnclear) : stoppedText(after.limit),
-    isUnproven: false,
-    isByExitCode: byExitCode,
+    ...(after.limit !== null && { hitLimit: true }),
     objects: unexplained && before.code === 0,
     hasSucceeded: after.code === 0,
     tail: tailOf(after.output),
@@ -247,22 +348,19 @@ async function compareRuns(
 }
 
 /** The existing tests that fail or have another name, and are not broken by the edits. */
-async function findExcused(trying: Trying, before: SuiteReport, after: SuiteReport) {
-  const { base, changed, outdated, code, tests } = trying;
-  const byExitCode = after.runner === exitCodeRunner;
+function findExcused(trying: Trying, all: RunTests, before: SuiteReport, after: SuiteReport) {
+  const { run, base, changed: tree, outdated, code, tests } = trying;
   // Where one result stands for all tests, new tests are meant to turn it red.
-  if (!after.complete || (byExitCode && (code.length === 0 || before.code !== 0))) return [];
+  if (after.limit !== null || (run.baseTests.findings?.test.byExitCode && code.length === 0))
+    return [];
   const { failed, lost } = casesOf(baselineOf(before), after);
   const renamed = lost.slice(0, failedMax).filter((name) => renamedIn(before, after, [name])[0]);
   const names = [...failed, ...renamed].filter(
     (name) => (tests.length === 0 || before.tests.has(name)) && !isOutdated(name, outdated),
   );
-  if (names.length === 0) return [];
-  const rerun: Rerun = async (side, time) => {
-    const outcome = await runAgain(trying, side === "base" ? base : changed, time);
-    return readOutcome(requireRan(outcome), byExitCode);
-  };
-  return findFlaky(rerun, { names, report: after }, repeatsOfTry);
+  const own = testsWithout(all, narrowingOf(run, { base, tree })([], names));
+  const doubt = { base, tree, names, report: after, output: after.output, all, own };
+  return repeatAlone(doubt, { ...repeatsOfTry, trustsOwnFile: trying.isPartial });
 }
 
 function brokenText(isUnrun: boolean, isUnloaded: boolean, isUnclear: boolean): string | null {
@@ -273,6 +371,53 @@ function brokenText(isUnrun: boolean, isUnloaded: boolean, isUnclear: boolean): 
 
 const stoppedText = (limit: string): string =>
   limit === "wall" ? "the tests did not end in time" : `the tests hit the ${limit} limit`;
+
+/** The tests ran when the run began. If they no longer do, even alone, no author can help. */
+async function workingBase({ run, base, whole }: Trying, sandbox: RunSandbox) {
+  const works = ({ complete, runner, code }: SuiteReport): boolean =>
+    !run.baseTests.findings || (complete && (runner !== exitCodeRunner || code === 0));
+  const first = reportIn(await whole(base, 1));
+  const report = works(first) ? first : reportIn(await whole(base, 1, "whole alone"));
+  if (works(report)) return report;
+  sandbox.forget();
+  throw machineFault(`no longer work: ${causeIn(report.output) || "they print nothing"}`);
+}
+
+/** Then that part need not run on the base. */
+const endsAsOnBase = (part: SuiteReport, base: SuiteReport): boolean =>
+  part.complete &&
+  part.tests.size > 0 &&
+  [...part.tests].every(([name, status]) => base.tests.get(name) === status) &&
+  (part.code === 0 || namesWith(part, "failed").length > 0);
+
+/**
+ * The same for a part with new tests: every test that its files have on the base ends as it does
+ * there. That can be seen only where each name begins with its file.
+ */
+function keepsTestsOf(kept: Tree, part: SuiteReport, whole: SuiteReport, { run, base }: Trying) {
+  const folder = run.started.project?.path ?? "";
+  const fileOf = (name: string) => {
+    const [start = ""] = name.split(/::| > /u, 1);
+    return findPath(base, `${folder}/${start}`) ?? findPath(base, start);
+  };
+  const endsAlike = [...whole.tests].every(([name, status]) => {
+    const file = fileOf(name);
+    const isLeftOut = file !== null && !kept.has(file) && !part.tests.has(name);
+    return isLeftOut || part.tests.get(name) === status;
+  });
+  return endsAlike && part.complete && (part.code === 0 || namesWith(part, "failed").length > 0);
+}
+
+/** The base's report with only the tests of a part. */
+function restrictedTo(part: SuiteReport, base: SuiteReport): SuiteReport {
+  const tests = new Map(
+    [...part.tests.keys()].flatMap((name) => {
+      const status = base.tests.get(name);
+      return status ? [[name, status] as const] : [];
+    }),
+  );
+  return { ...base, tests, code: [...tests.values()].includes("failed") ? base.code : 0 };
+}
 
 /** Without the groups that a runner reports as failed beside a test in them. */
 export function leavesIn(failed: SuiteRun["failed"]): SuiteRun["failed"] {

@@ -3,8 +3,9 @@
 import { stemOf } from "../../../core/context/file.ts";
 import { codePathsOf, type Unit } from "../../../core/brief/brief.ts";
 import { signaturesText, testExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
-import type { Answer, Patch, Suite, SuiteRun, TaskOf } from "../../../core/election/election.ts";
+import type { Patch, Suite, SuiteRun, TaskOf } from "../../../core/election/election.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
+import { compareLines, linesOf } from "../../../core/patch/diff.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import { askTests } from "../../../core/prompts/code.ts";
 import type { Section } from "../../../core/prompts/question.ts";
@@ -13,13 +14,13 @@ import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts"
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
 import { listFirst } from "../../../core/text/clip.ts";
 import { findPath, type Tree } from "../../../core/tree.ts";
-import { filesWithCases } from "../../../core/verify/affected-tests.ts";
+import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { isOutdated } from "../../../core/verify/test-baseline.ts";
 import { importSection } from "../../../features/new-project/prompts.ts";
 import { reviewedEdits } from "../../requests/review-comments.ts";
 import { missingCitationText, testDuties } from "../../../features/specification/run.ts";
-import type { ChosenTests } from "../../verification/chosen-tests.ts";
+import { changesBetween } from "../../tree/merge.ts";
 import { allEnded } from "../../verification/sandbox.ts";
 import {
   codeCharsFor,
@@ -33,18 +34,16 @@ import {
   type UnitContext,
 } from "../assignment.ts";
 import type { CheckedAnswer } from "../conversation.ts";
-import { commandOffer } from "./named-tests.ts";
 import { outdatedWith } from "./outdated-tests.ts";
 import { failTestRun, failTry, openPatching } from "../patching.ts";
 import {
   baseReportIfQuick,
   brokenRunText,
   checksSectionOf,
-  chooseTestsOfTry,
   failuresIn,
   failuresText,
   leavesIn,
-  runFirstJobs,
+  runFirstJob,
   tryTests,
   type TriedTests,
 } from "./test-runs-in-tries.ts";
@@ -57,10 +56,7 @@ export async function testsAssignment(
   const { unit, sandbox, run } = context;
   const patches = openPatching(context, "tests", reviewedEdits(context, "tests"), async (patch) => {
     if (sandbox === null) return { answer: untriedSuite(patch) };
-    const running = { ...context, sandbox };
-    const chosen = chooseAuthorsTests(running, unit, [], patch);
-    if (!chosen) return askForCommand(untriedSuite(patch));
-    const checked = await tryNewTests(patch, running, chosen);
+    const checked = await tryNewTests(patch, { ...context, sandbox });
     const owed = checked.feedback ? null : missingCitationText(run, unit, patch);
     return owed ? failTry(checked.answer, owed, "If this unit cannot show them") : checked;
   });
@@ -107,69 +103,64 @@ export async function testSections(
   ];
 }
 
-const untriedSuite = (patch: Patch): Suite => ({
+export const untriedSuite = (patch: Patch): Suite => ({
   kind: "tests",
   ...patch,
   red: false,
   cases: [],
 });
 
-/** What runs an author's tests; undefined where only a slow suite would. */
-export const chooseAuthorsTests = (
-  place: Parameters<typeof tryTests>[0],
-  unit: Unit,
-  code: readonly Edit[],
-  { edits: tests, testCommand }: Patch,
-): ChosenTests | undefined => chooseTestsOfTry(place, unit, { code, tests }, testCommand)[0];
-
-/** The answer counts, but its tests first run in the winner's whole suite. */
-export function askForCommand(answer: Answer, tried?: TriedTests): CheckedAnswer {
-  const cause = tried
-    ? `With your edits, ${brokenRunText(tried)}`
-    : "Quorum cannot tell how to run your tests without the whole suite.";
-  return failTry(answer, `${cause}\n${commandOffer}`, "If they cannot run by themselves");
+/** Tests that failed on today's code still do if an agent has only added lines to them. */
+export function staysRed(known: Suite | undefined, tests: Patch, tree: Tree): boolean {
+  if (!known?.red) return false;
+  const [before, after] = [treeAfterEdits(tree, known.edits), treeAfterEdits(tree, tests.edits)];
+  return changesBetween(before, after).every(({ path, entry }) => {
+    const [old = "", now] = [before.get(path)?.content, entry?.content];
+    if (typeof old !== "string" || typeof now !== "string") return false;
+    return compareLines(linesOf(old), linesOf(now)).every(({ sign }) => sign !== "-");
+  });
 }
 
 /** The first jobs of `trySuite`, so that they run beside the try of the code. */
-export async function startSuite(code: Patch, tests: Patch | undefined, context: UnitContext) {
+export async function startSuite(
+  code: Patch,
+  tests: Patch | undefined,
+  context: UnitContext,
+  isRed = false,
+) {
   const { sandbox, unit } = context;
   if (!tests || !sandbox) return;
-  const running = { ...context, sandbox };
-  const chosen = chooseAuthorsTests(running, unit, code.edits, tests);
   const runWith = (edits: readonly Edit[]) =>
-    chosen && runFirstJobs(running, chosen, { code: edits, tests: tests.edits });
-  await allEnded([runWith(code.edits), runWith([])]);
+    runFirstJob({ ...context, sandbox }, unit, edits, tests.edits);
+  await allEnded([runWith(code.edits), isRed ? null : runWith([])]);
 }
 
 /**
  * Continues the try of code with its author's tests, which must pass on it and fail without it.
  * The code counts even if its tests cannot be used, and the examiner sees to a case that fails.
+ * @param redCases cases among which one is known to fail today. If all still run, that is enough.
  */
 export async function trySuite(
   usual: CheckedAnswer,
   tests: Patch | undefined,
   context: UnitContext,
+  redCases: readonly string[] | null = null,
 ): Promise<CheckedAnswer> {
   const { answer: code, feedback } = usual;
   const { sandbox, run, unit } = context;
   if (!tests || code.kind !== "code") return usual;
-  const untried = { ...code, suite: untriedSuite(tests) };
-  if (sandbox === null) return { ...usual, answer: untried };
+  if (sandbox === null) return { ...usual, answer: { ...code, suite: untriedSuite(tests) } };
   const running = { ...context, sandbox };
-  const chosen = chooseAuthorsTests(running, unit, code.edits, tests);
-  const leaveUntried = (tried?: TriedTests) =>
-    feedback ? { ...usual, answer: untried } : askForCommand(untried, tried);
-  if (!chosen) return leaveUntried();
-  const [own, tried] = await allEnded([
-    tryTests(running, unit, chosen, { code: code.edits, tests: tests.edits }),
-    tryNewTests(tests, running, chosen, true),
+  const [own, tried] = await Promise.all([
+    tryTests(running, unit, code.edits, tests.edits),
+    redCases ? null : tryNewTests(tests, running, true),
   ]);
-  if (own.isUnproven) return leaveUntried(own);
   // Ported tests need not show anything new, and may have other names on today's code.
-  const red = tried.answer.kind === "tests" && tried.answer.red;
-  const today: CheckedAnswer = own.gone
+  const isKnown = own.gone !== undefined || redCases?.every((name) => own.fresh.includes(name));
+  const red = tried === null || (tried.answer.kind === "tests" && tried.answer.red);
+  const today: CheckedAnswer = isKnown
     ? { answer: { ...untriedSuite(tests), red, cases: own.fresh } }
-    : tried;
+    : (tried ?? (await tryNewTests(tests, running, true)));
   const suite = today.answer.kind === "tests" ? withCasesOfData(today.answer, own) : null;
   const answer = suite ? { ...code, suite } : code;
   const refuse = (problem: string, offer?: string, fail = failTry) =>
@@ -207,10 +198,7 @@ function withCasesOfData(suite: Suite, withCode: TriedTests): Suite {
 
 /** An author's files also hold other people's tests, so each failure says whose it is. */
 function ownFailuresText(tried: TriedTests): string {
-  if (tried.broken !== null)
-    return `With your code and tests, ${brokenRunText(tried)}\n${commandOffer}`;
-  if (tried.isByExitCode)
-    return `With your code and tests, the command fails:\n${tried.failed[0]?.error}`;
+  if (tried.broken !== null) return `With your code and tests, ${brokenRunText(tried)}`;
   const { own = [], existing = [] } = Object.groupBy(failuresIn(tried), ({ name }) =>
     tried.fresh.includes(name) ? "own" : "existing",
   );
@@ -227,11 +215,9 @@ const unseenChange = "If no test that can run here sees the change";
 async function tryNewTests(
   patch: Patch,
   context: SandboxedContext,
-  chosen: ChosenTests,
   hasCode = false,
 ): Promise<CheckedAnswer> {
-  const tried = await tryTests(context, context.unit, chosen, { code: [], tests: patch.edits });
-  if (tried.isUnproven && tried.hasSucceeded) return askForCommand(untriedSuite(patch), tried);
+  const tried = await tryTests(context, context.unit, [], patch.edits);
   const { broken, fresh, lost, tail } = tried;
   const red = broken !== null || tried.failed.length > 0;
   const cases = broken === null ? fresh : [];
@@ -249,18 +235,15 @@ async function tryNewTests(
   }
   if (!red && !owesNewBehaviour(context)) return { answer };
   const skipped = tried.skipped[0] && `These cases are skipped here: ${shortList(tried.skipped)}.`;
-  // An agent's command that names no tests has been seen to run the edited files.
-  const isKnownToRun = fresh.length > 0 || (chosen.kind === "command" && tried.isByExitCode);
-  if (!red && !isKnownToRun) {
+  if (!red && fresh.length === 0) {
     const cause = "the test command runs no new case, and no changed one fails on today's code";
     // A new file of tests that shows nothing is probably one that the runner does not collect.
     const [now, old] = [treeAfterEdits(context.tree, patch.edits), context.tree];
-    const isNamed = !tried.isByExitCode;
-    const mayStand = hasCode && isNamed && filesWithCases(now).length <= filesWithCases(old).length;
-    const advice = chosen.kind === "command" ? commandOffer : await filesRunText(context);
+    const isNamed = !context.run.baseTests.findings?.test.byExitCode;
+    const mayStand = hasCode && isNamed && suiteFilesIn(now).length <= suiteFilesIn(old).length;
     return failTry(
       mayStand ? answer : spoilSample("check", cause),
-      `With your edits, ${cause}. ${skipped ?? advice}`,
+      `With your edits, ${cause}. ${skipped ?? (await filesRunText(context))}`,
     );
   }
   if (!red) {
@@ -310,17 +293,14 @@ async function filesRunText(context: SandboxedContext): Promise<string> {
   return files.length === 0 ? "" : `It runs these files: ${shortList(files)}.`;
 }
 
-/** One author's tests on any code. Null where they cannot be run without the whole suite. */
+/** One author's tests on any code. */
 export async function runAuthorsTests(
   place: Parameters<typeof tryTests>[0],
   unit: Unit,
   code: readonly Edit[],
   suite: Patch,
-): Promise<SuiteRun | null> {
-  const chosen = chooseAuthorsTests(place, unit, code, suite);
-  const edits = { code, tests: suite.edits };
-  const tried = chosen && (await tryTests(place, outdatedWith(unit, suite), chosen, edits));
-  if (!tried || tried.isUnproven) return null;
+): Promise<SuiteRun> {
+  const tried = await tryTests(place, outdatedWith(unit, suite), code, suite.edits);
   const passed = tried.fresh.filter((name) => !tried.failed.some((one) => one.name === name));
   // The command's own verdict outweighs a report from which tests only seem to be missing.
   const isGreen =

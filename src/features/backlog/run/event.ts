@@ -1,5 +1,4 @@
 // What the journals of a backlog and of its child runs record beyond those of other runs.
-import type { Decision } from "../../../core/election/examination.ts";
 import type { Unit } from "../../../core/brief/brief.ts";
 import type { UnitAttempt } from "../../../core/election/election.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
@@ -69,12 +68,6 @@ export type BacklogEvent = { readonly at: Instant } & (
   | { readonly kind: "needsChanged"; readonly parts: readonly MarkedNeeds[] }
   /** The numbers of the issues that a part builds on, although nobody has marked that. */
   | { readonly kind: "needsFound"; readonly unit: number; readonly needs: readonly number[] }
-  /** Only earlier releases wrote it, when their status showed some decisions of a part. */
-  | {
-      readonly kind: "decisionsRaised";
-      readonly unit: number;
-      readonly decisions: readonly Decision[];
-    }
   /** A child run that has halted keeps this much, and leaves the rest to the issues after it. */
   | { readonly kind: "budgetReturned"; readonly microUsd: number; readonly tokens: number | null }
 );

@@ -48,7 +48,6 @@ export function repairOf(finished: Run, cause?: string): Repair | null {
 }
 
 const joinWinners = (a: Winner, b: Winner): Winner => ({
-  ...(a.testCommand && { testCommand: a.testCommand }),
   ...b,
   code: [...a.code, ...b.code],
   tests: [...a.tests, ...b.tests],

@@ -63,7 +63,6 @@ import {
   unitIdOf,
 } from "./parts.ts";
 import { isMilestoneFull } from "./size.ts";
-import { keepRaisedNumbers } from "./shown-decisions.ts";
 
 function recordLateChanges(run: Run, event: LateChanges & { readonly at: Instant }): Run {
   const [{ added, edited, calledOff, rivals, at }, before] = [
@@ -313,10 +312,6 @@ export const backlogTransitions: Transitions<BacklogEvent> = {
   needsFound: {
     apply: (run, { unit, needs }) => addNeeds(run, unit, needs),
     settles: (key, event) => key.startsWith(`findNeeds/${event.unit}/`),
-  },
-  decisionsRaised: {
-    apply: keepRaisedNumbers,
-    settles: (key, { unit }) => key === `raiseDecisions/${unit}`,
   },
   budgetReturned: { apply: lowerBudget, settles: null },
 };

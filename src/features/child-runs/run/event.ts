@@ -28,6 +28,8 @@ export interface ParentRun {
   readonly title: string;
   /** The parent works through a backlog, so the child has an ordinary issue. */
   readonly isBacklog?: true;
+  /** Its work is conformance tests, whose first author must not see the code. */
+  readonly testsBlindly?: true;
   /** 1 for a child of a run that a person started, 2 for its child, … */
   readonly depth: number;
   /** The issue of the run that a person started, where that is not the parent's. */

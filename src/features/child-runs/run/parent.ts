@@ -275,6 +275,7 @@ function parentOf(run: Run, unit: number): ParentRun {
     requirements: (started.backlog ? [] : requirementsOf(run, unit)).map((one) =>
       requirementForChild(run, unit, one),
     ),
+    ...(plan.units[unit]?.newIssue === "tests" && { testsBlindly: true }),
     ...(started.backlog ? { isBacklog: true, taken: [] } : partScopeOf(run, unit)),
     ...specOfPart(run, unit),
     ...(started.issueAuthor && { maintainerWords: [...maintainerWordsOf(run)].join(" ") }),

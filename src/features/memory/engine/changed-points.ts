@@ -56,9 +56,13 @@ const holdsLine = /^[-*` ]{0,4}still holds:(.*)\n?/gimu;
 
 /**
  * Takes the lines `overrules:`, `confirms:` and `still holds:` out of an answer.
- * @param issue the text that must have the quote which overrules a point.
+ * @param wordsFor the text that must have the quote which overrules a point.
  */
-export function readVerdicts(answer: string, points: readonly Point[], issue: string) {
+export function readVerdicts(
+  answer: string,
+  points: readonly Point[],
+  wordsFor: (point: Point) => string,
+) {
   const overruling = readNames(answer, overrulesLine);
   const confirming = readNames(overruling.rest, confirmsLine);
   const { names: holding, rest } = readNames(confirming.rest, holdsLine);
@@ -68,7 +72,7 @@ export function readVerdicts(answer: string, points: readonly Point[], issue: st
     const [, id = "", words = ""] = /^\W*(\d+\.\d+)[\s:,–—-]*(.*)/u.exec(line) ?? [];
     const quote = /^["“](.*)["”]/u.exec(words)?.[1] ?? words;
     const point = points.find((one) => one.id === id);
-    if (point && isQuoted(quote, issue))
+    if (point && isQuoted(quote, wordsFor(point)))
       [quotes[id], reversed[id]] = [quote, overruling.names.includes(line)];
     else unfounded.push(line);
   }

@@ -50,7 +50,7 @@ export function withOverruling(
     asked: { ...asked, formNotes: [...(asked.formNotes ?? []), overrulingTexts.form] },
     memory: { ...assignment.memory, overruling },
     async check(reply) {
-      const read = readVerdicts(reply.body, points, issueWithMaterial(run));
+      const read = readVerdicts(reply.body, points, () => issueWithMaterial(run));
       const { unfounded, rest: body } = read;
       overruling.held.push(...read.held);
       Object.assign(overruling.reversed, read.reversed);

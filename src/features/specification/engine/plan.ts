@@ -1,5 +1,6 @@
 // The agent who turns a specification into issues, and the step that opens them.
 import { readBrief } from "../../../core/brief/read.ts";
+import { unitLinesMax } from "../../../core/config/settings.ts";
 import { repositoryOverview } from "../../../core/context/overview-for-brief.ts";
 import type { TaskOf } from "../../../core/election/election.ts";
 import { withWishes } from "../../../core/plan-edits/run/what-approval-covers.ts";
@@ -23,9 +24,6 @@ import { askPlan } from "../prompts.ts";
 import { issueDraftOf } from "../report.ts";
 import { unfiledUnits } from "../run/backlog.ts";
 import { specOf } from "../state.ts";
-
-/** Every issue pays for a review of its own, and a solver does well with about so much code. */
-const issueLinesMax = 2000;
 
 export async function planAssignment(
   task: TaskOf<"brief">,
@@ -52,8 +50,7 @@ export async function planAssignment(
     ["repository", text],
   ] as const;
   const [metric = "p99_ms"] = Object.keys(config.measures);
-  const linesMax = config.limits.patchLinesMax ?? issueLinesMax;
-  const terms = { linesMax, metric, language: config.language };
+  const terms = { linesMax: unitLinesMax(config), metric, language: config.language };
   const given = unit ? run.requirements.filter(({ id }) => unit.requirements.includes(id)) : [];
   return {
     task,

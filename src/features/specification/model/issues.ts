@@ -38,7 +38,7 @@ export function withIssues(brief: ChangeBrief, bounds: PlanBounds): ChangeBrief 
     }),
   );
   const { requirements, unassigned } = brief;
-  const units = bounds.split ? own : [...own, ...lastIssues(own)];
+  const units = bounds.split ? own : [...own, ...lastIssues(own, bounds)];
   return { kind: "change", requirements, units, ...(unassigned && { unassigned }) };
 }
 
@@ -46,14 +46,40 @@ export function withIssues(brief: ChangeBrief, bounds: PlanBounds): ChangeBrief 
 const tidyAtMost = 2;
 
 /** They depend on no issue, so that dropping one leaves them in the plan. */
-function lastIssues(planned: readonly Unit[]): readonly Unit[] {
-  return [
+function lastIssues(planned: readonly Unit[], bounds: PlanBounds): readonly Unit[] {
+  const groups = sectionGroups(planned, bounds);
+  const tests = groups.map((sections, n) => ({
+    title: `Add conformance tests${groups[1] ? ` (${n + 1} of ${groups.length})` : ""}`,
+    does: prompts("conformance"),
+    sections,
+    newIssue: "tests" as const,
+  }));
+  const finishing = [
     ...(planned.length > tidyAtMost ? [{ title: "Tidy the design", does: prompts("tidy") }] : []),
     { title: "Write the README", does: prompts("readme") },
-  ].map((one, n) => {
+  ].map((one) => ({ ...one, newIssue: "finish" as const }));
+  return [...tests, ...finishing].map((one, n) => {
     const id = `u${highestIdNumber(planned) + n + 1}`;
-    return { ...emptyLists, id, lines: 200, child: true, ...one, newIssue: "finish" };
+    return { ...emptyLists, id, lines: 200, child: true, ...one };
   });
+}
+
+/** The sections of all issues in the document's order, joined while one author can read them. */
+function sectionGroups(planned: readonly Unit[], { all, charsMax }: PlanBounds) {
+  const startOf = (ref: string) =>
+    Math.min(...sectionsNamed(all, [ref]).map((one) => all.indexOf(one)));
+  const refs = [...new Set(planned.flatMap(({ sections = [] }) => sections))];
+  const groups: string[][] = [];
+  for (const ref of refs.toSorted((a, b) => startOf(a) - startOf(b))) {
+    const last = groups.at(-1) ?? [];
+    const [before, after] = [
+      charsIn(sectionsFor(all, last)),
+      charsIn(sectionsFor(all, [...last, ref])),
+    ];
+    if (last[0] && after <= Math.max(charsMax, before)) last.push(ref);
+    else groups.push([ref]);
+  }
+  return groups;
 }
 
 /** Sentences for the planner. */

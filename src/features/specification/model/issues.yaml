@@ -1,5 +1,11 @@
 # The last issues of a specification's backlog, which people and agents read.
 
+conformance: >-
+  Test these sections through the program's public interface: every example, every rule, and invalid
+  input. The tests are first written from the specification alone. Where one fails, the specification
+  decides whether the test or the program is corrected. Leave out what only a dropped issue would
+  have built, and what an existing test checks in the same way.
+
 tidy: >-
   Read the source that the earlier issues have added, as its future maintainer. Keep one copy of what
   exists twice, remove what nothing uses, follow one style, and move code to the file where a reader

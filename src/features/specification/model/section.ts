@@ -48,15 +48,11 @@ export interface Specification {
   }[];
 }
 
-/**
- * Characters in a section, in a batch, in the sections of one unit (40% of a prompt), and in the
- * list of their requirements. No test can cite a requirement that is cut from that list.
- */
+/** Characters in a section, in a batch, and in the sections of one unit (40% of a prompt). */
 export function specLimits({ limits }: Pick<Config, "limits">) {
   const unit = Math.floor(openingTokens(limits) * 1.5);
   const batch = Math.min(16_000, unit, Math.max(2000, 2 * limits.outputTokensMax));
-  const requirements = limits.contextTokensMax === undefined ? unit : unit / 3;
-  return { section: Math.floor(batch / 2), batch, unit, requirements };
+  return { section: Math.floor(batch / 2), batch, unit };
 }
 
 export const requirementsIn = (section: SpecSection): readonly SpecRequirement[] =>

@@ -1,5 +1,5 @@
 // How the approved plan for a specification becomes a backlog.
-import type { Unit } from "../../../core/brief/brief.ts";
+import { emptyLists, type Brief, type Unit } from "../../../core/brief/brief.ts";
 import type { TimedAction } from "../../../core/run/action.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { markStatusStale, withUnitPlan } from "../../../core/run/unit/plan.ts";
@@ -8,7 +8,7 @@ import type { IssuesFiled } from "../events.ts";
 import { sectionsNamed } from "../model/section.ts";
 import { specOf } from "../state.ts";
 
-/** An issue of tests, which only a stored plan has, leaves out the sections that nobody builds. */
+/** Conformance tests leave out the sections of issues that were dropped from the plan. */
 export function unfiledUnits(run: Run): readonly Unit[] {
   const { units } = run.plan;
   const all = specOf(run)?.sections ?? [];
@@ -43,4 +43,17 @@ export function becomeBacklog(run: Run, { issues }: IssuesFiled): Run {
   const backlog = { issues: issues.map(({ issue, needs }) => ({ issue, needs })), leftOut: [] };
   const listed = { ...run, started: { ...run.started, backlog } };
   return markStatusStale(withUnitPlan(listed, { units }));
+}
+
+/** Only running the tests shows whether code has to change, so no agent can plan that. */
+export function briefOfConformanceTests({ started, briefing }: Run): Brief | null {
+  if (!started.parent?.testsBlindly || briefing.attempt > 1) return null;
+  const { title } = started.issue;
+  const plain = { quote: title, example: null, read: false, measure: null };
+  const work = { requirements: ["R1"], lines: 200, onlyTests: true, mayFixCode: true } as const;
+  return {
+    kind: "change",
+    requirements: [{ id: "R1", kind: "must", says: title, ...plain }],
+    units: [{ ...emptyLists, id: "u1", title, does: "", ...work }],
+  };
 }

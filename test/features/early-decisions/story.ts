@@ -1,10 +1,11 @@
-// A backlog whose agents list two decisions for each issue.
-import { standingPoints } from "../../../src/core/decisions/run/listed.ts";
+// A backlog whose agents list two decisions for each issue, of which later issues build on one.
+import { raiseDecision } from "../../../lab/simulate/line.ts";
 import { readOverruling } from "../../../src/core/decisions/run/overrule.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { issues, lineOfIssues, type Turn } from "../assembly-line/line.ts";
-import { choice } from "./facts.ts";
-import { claim, decision, having } from "../run/answers.ts";
+import { issues, lineOfIssues, type Turn } from "../../core/assembly-line/line.ts";
+import { choice } from "../../core/decisions/facts.ts";
+import { claim, decision, having } from "../../core/run/answers.ts";
+import { minute } from "../../engine/stage.ts";
 
 type Play = Parameters<typeof lineOfIssues>[0];
 
@@ -15,6 +16,7 @@ export function guessingBacklog(play: Play = {}) {
     plan: issues(4),
     terms: { follows: true },
     minutesOf,
+    agents: (usual) => ({ ...usual, rank: raiseDecision(2) }),
     ...play,
     answer(turn, usual) {
       const given = play.answer?.(turn, usual) ?? usual;
@@ -32,15 +34,14 @@ export function guessingBacklog(play: Play = {}) {
     assert(read?.ok === true, JSON.stringify(read));
     void one.engine().tell(one.started.run, read.value);
   }
-  /** Plays, and then stores what an earlier release has shown: each issue's second guess. */
-  async function playAndShow(ms: number) {
-    await one.play(ms);
-    const run = one.run();
-    for (const [unit, { decisions }] of standingPoints(run, run.active).entries()) {
-      const shown = { at: one.time.now(), unit, decisions: decisions.slice(1) };
-      void one.engine().tell(one.started.run, { kind: "decisionsRaised", ...shown });
-    }
-    await one.play(1);
-  }
-  return { ...one, choose, playAndShow };
+  return { ...one, choose };
+}
+
+/** A person overrules the first issue's decision while the second one is solved. */
+export async function answeredBacklog() {
+  const one = guessingBacklog({ plan: issues(3) });
+  await one.play(30 * minute);
+  one.choose("1b");
+  await one.play(120 * minute);
+  return one;
 }

@@ -1,5 +1,5 @@
-// Decisions that were shown before a backlog's end keep their numbers, and answers count at once.
-import { plus, stateOf } from "../run/facts.ts";
+// A backlog shows the decisions that later issues build on, and follows the answers at once.
+import { plus, stateOf } from "../../core/run/facts.ts";
 import { advanceRounds } from "../../../src/core/review-comments/run/request-states.ts";
 import { gateCheck } from "../../../src/core/pull-request/report.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
@@ -8,9 +8,9 @@ import { expect, it } from "vitest";
 import { decisionsBefore, listedDecisions } from "../../../src/core/decisions/run/listed.ts";
 import { finalStandingOf, pullRequestOf } from "../../../src/core/pull-request/record.ts";
 import { pointsOf } from "../../../src/features/memory/model.ts";
-import { issues, stuckMerges, type Turn } from "../assembly-line/line.ts";
+import { issues, stuckMerges, type Turn } from "../../core/assembly-line/line.ts";
 import { minute } from "../../engine/stage.ts";
-import { guessingBacklog } from "./guessing-backlog.ts";
+import { guessingBacklog } from "./story.ts";
 
 /** Nobody merges the final pull request here. */
 const awaitsMerge = ["the run of issue 7 was lost or never ended"];
@@ -19,14 +19,18 @@ const isCorrector = ({ task }: Turn) => task.role === "examine" && task.purpose 
 const firstGuessIn = (turn?: Turn) =>
   pointsOf(turn?.place.earlier ?? []).find(({ says }) => says.includes("Guess 2 of u1"));
 
-it("gives the first number to the decision that an earlier release has shown", async () => {
+it("shows them without waiting, with the numbers of the final pull request", async () => {
   const one = guessingBacklog();
-  await one.playAndShow(30 * minute);
+  await one.play(30 * minute);
+  expect(one.status()).toContain(`1. (#${one.a}) Guess 2 of u1.`);
+  expect(one.status()).not.toContain("Guess 1");
+  expect(one.status()).toContain("`/quorum choose 1b`");
   await one.play(120 * minute);
   expect(one.violations()).toEqual(awaitsMerge);
   const listed = listedDecisions(one.run()).map(({ says }) => says);
   expect(listed).toHaveLength(8);
-  expect(listed.slice(0, 3)).toEqual(["Guess 2 of u1.", "Guess 1 of u1.", "Guess 1 of u2."]);
+  expect(listed.slice(0, 3)).toEqual(["Guess 2 of u1.", "Guess 2 of u2.", "Guess 2 of u3."]);
+  expect(one.status()).not.toContain("Guess");
 });
 
 it("lists the rare faults of all issues at the end, and warns of no packages", async () => {
@@ -41,7 +45,7 @@ it("carries out answers with one correction, on which the later issues are built
   const one = guessingBacklog({
     minutesOf: (turn) => (turn.task.role === "code" ? 20 : isCorrector(turn) ? 40 : 1),
   });
-  await one.playAndShow(50 * minute);
+  await one.play(50 * minute);
   one.choose("1b 2b");
   await one.play(180 * minute);
   expect(one.violations()).toEqual(awaitsMerge);
@@ -67,7 +71,7 @@ it("gives answers that come during a correction the next one together", async ()
   const one = guessingBacklog({
     minutesOf: (turn) => (turn.task.role === "code" ? 20 : isCorrector(turn) ? 40 : 1),
   });
-  await one.playAndShow(50 * minute);
+  await one.play(50 * minute);
   for (const text of ["1b", "2b", "1: Perhaps."]) {
     one.choose(text);
     await one.play(minute);
@@ -91,7 +95,7 @@ it("holds the final gate if the agents keep the code as it is", async () => {
         ? { ...usual, edits: [], suite: undefined as never }
         : usual,
   });
-  await one.playAndShow(30 * minute);
+  await one.play(30 * minute);
   one.choose("1b");
   await one.play(240 * minute);
   expect(listedDecisions(one.run())[0]?.answer).toBeUndefined();
@@ -104,7 +108,7 @@ it("holds the final gate if the agents keep the code as it is", async () => {
 
 it("declines an answer about an issue that is dropped before its merge", async () => {
   const one = guessingBacklog({ repository: stuckMerges });
-  await one.playAndShow(30 * minute);
+  await one.play(30 * minute);
   one.choose("1b");
   await one.play(minute);
   const run = one.run();
@@ -124,7 +128,7 @@ async function offeredWithoutCorrection() {
         one.run().units[3]?.pull === pass.pull ? new Promise(() => {}) : usual.merge(pass),
     }),
   });
-  await one.playAndShow(50 * minute);
+  await one.play(50 * minute);
   one.choose("1b");
   await one.play(5 * minute);
   expect(one.run().remarks?.rounds).toMatchObject([{ outcome: { kind: "pushed" } }]);
@@ -154,7 +158,7 @@ it("keeps the numbers that an offer has shown when an issue is left out", async 
 
 it("gives the corrector no decision of an issue that is not merged", async () => {
   const one = guessingBacklog({ repository: stuckMerges });
-  await one.playAndShow(50 * minute);
+  await one.play(50 * minute);
   expect(listedDecisions(one.run())).toHaveLength(2);
   expect(decisionsBefore(one.run(), 4)).toEqual([]);
 });
