@@ -112,7 +112,7 @@ describe("app.yml", () => {
   it("asks for no more and no less than the tokens use", () => {
     // This one is for the `merge_group` event alone.
     const union: Record<string, string> = { merge_queues: "read" };
-    const { rerun: _optional, ...usual } = phasePermissions;
+    const { rerun: _optional, workflows: _alsoOptional, ...usual } = phasePermissions;
     for (const phase of Object.values(usual)) {
       for (const [name, level] of Object.entries(phase)) {
         if (union[name] !== "write") union[name] = level;
