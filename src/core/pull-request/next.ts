@@ -304,7 +304,10 @@ function pollActions(run: Run, unit: PullPlace): TimedAction[] {
   return [[{ kind: "pollPull", unit, head: push.head }, from]];
 }
 
-/** A merge by hand closes the issue, which stops the run; the merge's own webhook then ends it. */
+/**
+ * A stopped run still reads what a webhook announces: a review, which must hold the gate and the
+ * merge after a retry, or the merge by hand that has closed the issue and so stopped the run.
+ */
 export function pollWhenWoken(i: number, { phase, pull }: UnitState): TimedAction[] {
   if (phase.kind !== "elected" || phase.push === null || pull === null) return [];
   return [[{ kind: "pollPull", unit: i, head: phase.push.head }, Infinity]];

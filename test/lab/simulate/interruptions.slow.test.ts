@@ -30,3 +30,7 @@ it.each([13_000_093, 13_000_157])(
   "a backlog ends although a bug has halted an issue that it leaves out: seed %i",
   async (seed) => expect((await simulateWorld(seed, interruptions)).violations).toEqual([]),
 );
+
+it("a stopped run reads the review of a unit that is not its last", async () => {
+  expect((await simulateWorld(13_000_320, interruptions)).violations).toEqual([]);
+});

@@ -67,7 +67,7 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "merge without expected head",
-    seed: 2,
+    seed: 401,
     shows: /^#\d+ merged a commit without a pass$/,
     follows: /^#\d+ merged (without green CI|an unverified tree)$|^follow-up: #\d+ merged a commit/,
   },

@@ -6,7 +6,6 @@ import type { Election } from "../../election/election.ts";
 import type { Sha } from "../../kernel.ts";
 import { mustDequeue } from "../../pull-request/deferred-merge.ts";
 import { pollOfBlocked, pollWhenWoken, pullRequestActions } from "../../pull-request/next.ts";
-import { isSingle } from "../../pull-request/state.ts";
 import { type Action, type TimedAction } from "../action.ts";
 import { awaitsEarlySolution } from "../early-solutions.ts";
 import type { ElectionRef, ElectionResult } from "../event.ts";
@@ -22,8 +21,7 @@ export function unitActions(run: Run, i: number): TimedAction[] {
   }
   const result = resultOfUnit(run, i);
   if (result) return [[{ kind: "decide", ...result }, 0]];
-  const isLast = isSingle(run) || state?.saysFixes;
-  if (state && isLast && run.phase.kind === "stopped") return pollWhenWoken(i, state);
+  if (state && run.phase.kind === "stopped") return pollWhenWoken(i, state);
   // Child runs keep working while their parent is blocked.
   const isFollowed = state?.phase.kind === "child" && state.child?.run;
   if (isFollowed && run.phase.kind === "blocked") return childActions(run, i, state);
